@@ -24,7 +24,7 @@ mungkin: [tindak-lanjut-gagal, penetap-pemenang, tender-ulang, penunjukan-langsu
 lanjutan: [penawaran-ulang, tindak-lanjut-dokumen-salah, tindak-lanjut-penolakan-pa] # di halaman, naskah ini menunggu jawabannya
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
 premis: # tanpa pemicu, naskah ini mencatat kegagalan karena sebab yang tidak ditanyakan aturan
-  kuorum-penawaran: [{nilai: kurang, kecuali: perpanjangan_terbuka}, {nilai: terpenuhi, kecuali: tanpa_sebab}]
+  kuorum-penawaran: [{nilai: kurang, kecuali: perpanjangan_terbuka, dinyatakan: ya}, {nilai: terpenuhi, kecuali: tanpa_sebab}]
   kuorum-penawaran-perpanjangan: [gagal, {nilai: terpenuhi, kecuali: tanpa_sebab}]
   pernyataan-gagal: [pokja, {nilai: pa-kpa, bercabang: ya}, {nilai: tidak-gagal, kecuali: masih_ada_penawar}]
   cepat-verifikasi: [gagal, {nilai: gagal-oleh-pa-kpa, bercabang: ya}, {nilai: lulus, kecuali: masih_ada_penawar}]

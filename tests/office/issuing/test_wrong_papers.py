@@ -278,3 +278,15 @@ def test_a_value_that_prints_as_a_blank_is_not_asked_about_as_well(host):
     case = load_case("AUDIT", {"pejabat.auditor.nip": "19801111200501100"})
     problems = refuse(lambda: host.issue(case, ["surat-info-akun"]))
     assert {(problem.kode, problem.path) for problem in problems} == {("naskah-belum-lengkap", "pejabat.auditor.nip")}
+
+
+def test_failure_minutes_of_a_miscount_stop_the_award_once_and_say_how_to_go_on(host):
+    minutes = GUIDE["QUORUM"]["isian"]["ba-tender-gagal"]
+    failed = {"fakta.jumlah_penawaran": 2, "fakta.jumlah_penawaran_perpanjangan": 2, "isian.ba-tender-gagal": minutes}
+    host.issue(load_case("AWARD", failed | {"penyedia[3]": None}), ["ba-tender-gagal"])
+    recounted = load_case("AWARD", failed | {"fakta.jumlah_penawaran_perpanjangan": 3})
+
+    problems = refuse(lambda: host.issue(recounted, AWARDED))
+
+    (stop,) = [problem for problem in problems if problem.kode != UNCONFIRMED]
+    assert (stop.kode, "putaran baru" in stop.message) == ("keputusan-berbalik", True)

@@ -23,6 +23,7 @@ from pbj_rules.office.issuing.doubts import (
     NEW_TERMS,
     NEW_WINNER,
     SANCTION,
+    START_ANEW,
     UNPRINTED,
     Candidate,
     Doubt,
@@ -145,14 +146,17 @@ def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
     if not names:  # corrections alone never need the view of new papers, which is dear to make
         return
     decisions = subject.binding.bound.evaluated.keputusan
+    made = {production.key for production in subject.binding.prepared.productions}
+    endings = {source.partition(".")[0] for source in subject.templates.definitions.papers.endings}
     for key, issued in in_force.items():
+        is_correctable = key in made and key.id not in endings
+        advice = "Koreksi naskah itu, atau kembalikan jawabannya" if is_correctable else START_ANEW
         for name, stated in issued.values.outcomes.items() if issued.values and key not in corrected else ():
             outcomes = [decision.nilai for decision in decisions if decision.id == name]
             if outcomes and stated not in outcomes:
                 text = (
                     f"Naskah {describe_issued(issued)} masih berlaku dan menyatakan `{stated}`, sedangkan keputusan "
-                    f"`{name}` kini `{outcomes[-1]}`. Koreksi naskah itu, atau kembalikan jawabannya; "
-                    "perkara yang baru memerlukan putaran atau kasus baru"
+                    f"`{name}` kini `{outcomes[-1]}`. {advice}"
                 )
                 # An office's own letter that the case no longer makes cannot be corrected.
                 yield Doubt(REVERSED, text, names, level=Level.ASK if key in subject.binding.abandoned else Level.STOP)

@@ -5,23 +5,31 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.issuing.doubts import CONTRADICTS_ISSUED, Candidate, Doubt, Subject
+from pbj_rules.office.issuing.finders.corrections import find_reversed_papers
 
 
 def find_ended_cases(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each new paper that an ending rules out, whether that is issued before it or with it."""
-    advice = "Bila naskah itu keliru, koreksi; pemilihan yang diulang memerlukan putaran atau kasus baru"
+    advice = "Pemilihan yang diulang memerlukan putaran baru, atau paket atau `kasus` baru"
     for source, ruled_out in subject.templates.definitions.papers.endings.items():
         papers = [paper for paper in subject.new if paper.key.id in ruled_out]
         papers = [paper for paper in papers if paper.key not in subject.binding.in_force]
         for key, day, name in _list_endings(subject, source) if papers else ():
             later = tuple(paper.name for paper in papers if not _precedes(subject, paper, key, day))
-            if later:
+            if later and not _is_reversed(subject, name):
                 text = f"Naskah ini bertentangan dengan {name}, yang mengakhiri pemilihan ini. {advice}"
                 yield Doubt(CONTRADICTS_ISSUED, text, later, places=(key.place,))
+
+
+def _is_reversed(subject: Subject, name: str) -> bool:
+    """Return whether another stop already says that an ending's decision has fallen otherwise since."""
+    stops = (doubt for doubt in find_reversed_papers(subject) if doubt.level is Level.STOP)
+    return any(name in doubt.text for doubt in stops)
 
 
 def _list_endings(subject: Subject, source: str) -> Iterator[tuple[PaperKey, date | None, str]]:
@@ -30,7 +38,7 @@ def _list_endings(subject: Subject, source: str) -> Iterator[tuple[PaperKey, dat
     found: dict[PaperKey, tuple[date | None, str]] = {}
     for key, issued in subject.binding.in_force.items():
         if key.id == kind:
-            found[key] = issued.letter.day, f"{describe_issued(issued)} yang sudah terbit"
+            found[key] = issued.letter.day, describe_issued(issued)
     for paper in subject.new:
         if paper.key.id == kind:
             found[paper.key] = paper.day, f"`{paper.name}`"

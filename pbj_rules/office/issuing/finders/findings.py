@@ -24,6 +24,7 @@ from pbj_rules.office.issuing.doubts import (
     Doubt,
     Subject,
 )
+from pbj_rules.office.issuing.finders.unstated import is_closed
 from pbj_rules.office.issuing.finding_levels import weigh_findings
 
 
@@ -38,12 +39,19 @@ def find_findings(subject: Subject) -> Iterator[Doubt]:
         for finding, level in weighed:
             # A repeat is left out, unless it is an error: a reason for the finding that tells it does not lift that.
             shown = told.get((finding.id, finding.pesan))
-            if paper not in new:
+            if paper not in new or (level is Level.ASK and _is_about_issued(subject, finding)):
                 level = Level.NOTE
             if shown is not None or (level is Level.STOP and (finding.tingkat == "salah" or finding.is_certain)):
                 yield _build_doubt(subject, paper, shown or finding, level, is_shown=shown is not None)
             if paper in new and finding.id in terms.sanctions and finding.tingkat == "salah" and finding.alasan:
                 yield _doubt_lifted_sanction(subject, paper, finding, finding.alasan)
+
+
+def _is_about_issued(subject: Subject, finding: Pemeriksaan) -> bool:
+    """Return whether a finding doubts only the entries of issued papers. A slip in them would be printed again."""
+    shared = subject.templates.fields.shared
+    entries = [place for place in finding.tempat if (key := find_paper(place)) and key.id not in shared]
+    return bool(entries) and not finding.slip and all(is_closed(subject.binding, place) for place in entries)
 
 
 def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level: Level, *, is_shown: bool) -> Doubt:
