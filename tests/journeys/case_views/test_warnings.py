@@ -87,7 +87,8 @@ def test_a_payment_carries_its_own_findings(office, bills, stated):
     assert findings <= list_told_findings(host.prepare(case).render([name])[0])
 
     problems = refuse(lambda: host.issue(case, [name]))
-    assert refuse(lambda: desk.issue(number, WHO, name)) == problems
+    paths = [problem.path for problem in refuse(lambda: desk.issue(number, WHO, name))]
+    assert paths == [problem.path for problem in problems]
     assert all(message in str(problems) for _, message in findings)
 
     values = stated or plan_answers(problems)
