@@ -242,7 +242,7 @@ def manage_the_office(call):
 
 
 def test_the_success_of_every_operation_is_validated(own_folder, monkeypatch):
-    for module in ("desk", "issuing.paper_sets"):  # LibreOffice takes seconds
+    for module in ("desk", "stage_forms.paper_sets"):  # LibreOffice takes seconds
         monkeypatch.setattr(f"pbj_rules.app.{module}.to_pdf", lambda papers, **_: papers)
     (own_folder / "berkas.sqlite").write_bytes(read_archive("ca2de4e/files.tar.xz")["register.sqlite"])
     call = Caller(desk := open_desk(own_folder))

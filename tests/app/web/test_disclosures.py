@@ -17,7 +17,6 @@ from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
 from tests.app.web.clock import NOW
 from tests.office.series import print_units
-from tests.support.answering import issue_stored, plan_answers, refuse
 from tests.support.staff import UNIT, staff_office
 
 SECRET, OTHER_UNIT = "Kursi Rahasia", "Dinas Pendidikan"
@@ -70,11 +69,8 @@ def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named
     staffed.accounts.change(1, roles=["ukpbj", "auditor"])  # `pokja` now sees the whole office
     staffed.accounts.separate_duties("administrator")
     caller = staffed.as_account(login).acting_for("ppk", "Uji")
-    (question,) = refuse(lambda: caller.issue(2, "", "hps"))
-    caller.fill(2, "", plan_answers([question]))
     note = caller.issue(2, "", "hps").catatan
-    for text in (question.message, note):
-        assert (f"nomor “{number}” sudah dipakai" in text.replace("Nomor", "nomor"), SECRET in text) == (True, is_named)
+    assert (f"nomor “{number}” sudah dipakai" in note, SECRET in note) == (True, is_named)
 
 
 def test_a_taken_number_names_no_package_that_has_left_the_unit(staffed):
@@ -114,7 +110,7 @@ def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed)
     staffed = separate_series(staffed)
     taken = staffed.issue(1, "Staf", "hps").nomor
     staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes", "isian.hps.nomor": taken})
-    issue_stored(staffed, 2, "Staf", ["hps"])
+    staffed.issue(2, "Staf", "hps")
     staffed.alias_unit(UNIT, "Dinkes")
     staffed.accounts.separate_duties("administrator")
     assert [one.kasus for one in staffed.as_account("administrator").series().ganda] == [("(dirahasiakan)",) * 2]

@@ -1,7 +1,6 @@
 """The page and the API ask for reasons; the administrator is prompted and places accounts."""
 
 import json
-import re
 
 from lxml.html import fromstring
 
@@ -77,7 +76,8 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     assert submit(pokja, asked, alasan_wakil="PPK cuti").status_code == 200
     history = words_of(pokja.get("/paket/1/riwayat").text, "ol")
     assert "pokja atas nama PPK" in history
-    assert re.search("PPK cuti · .*dikembalikan hukum.*Alasan: Mendesak", history)
+    assert "dikembalikan hukum dalam tinjauan hukum" in history
+    assert "Alasan: Mendesak · PPK cuti" in history
     assert "512 juta" not in words_of(connect(staffed, "ukpbj").get("/paket/1").text, "main")
 
 

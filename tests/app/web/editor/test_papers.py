@@ -134,7 +134,7 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     assert "Menunggu naskah lain" in at.sees()
     at.types("isian.sk-pokja.nomor", "47 Tahun 2020")
     at.types("isian.bapp.tanggal", "27 Juli 2020")
-    issued = at.issues(tanggal="2020-07-27")
+    issued = at.issues(**read_ticks(at.client, at.paper))
     assert issued.status_code == 200, issued.text
     page = at.sees()
     assert "Terbit" in page
