@@ -13,7 +13,7 @@ def buy(desk, name="kursi", changes=None, *, issue=True):
     """Store the sample purchase and issue its receipt. Each name has an invoice of its own."""
     cited = {f"isian.{paper}.nomor": f"{paper}/{name}" for paper in ("nota-pesanan", "bast-pembelian")}
     cited["isian.kuitansi.bukti_pembelian"] = f"N-{crc32(name.encode())}"
-    own = {"kasus": name, "paket.kode_rup": None, **cited, **(changes or {})}
+    own = {"kasus": name, "paket.kode_rup": None, "penyedia[1].perorangan": False, **cited, **(changes or {})}
     number = desk.begin(with_values(load_unnumbered(PURCHASE), own), WHO).id
     if issue:
         desk.issue(number, WHO, "kuitansi")

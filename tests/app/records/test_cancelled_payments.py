@@ -3,8 +3,10 @@
 import pytest
 from lxml import html
 
+from pbj_rules import with_values
 from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy
+from tests.app.workflow.money import ORDINARY_KINDS
 from tests.documents.fields.payments import prepare
 
 CANCEL = {"keadaan": "dibatalkan", "alasan": "Dana dialihkan"}
@@ -16,7 +18,8 @@ BOTH = [ADVANCE, INSTALMENT]
 def contract(desk):
     """A contract whose advance and first instalment are issued."""
     running = {"isian.pemutusan-kontrak": None, "isian.ba-pembayaran[1].kemajuan": 60}
-    desk.begin(prepare("07b", running).typed.to_dict(), WHO)
+    case = prepare("07b", running).typed.to_dict()
+    desk.begin(with_values(case, {"isian.belanja.jenis": ORDINARY_KINDS[case["paket"]["jenis"]]}), WHO)
     for paper in BOTH:
         desk.issue(1, WHO, paper)
 

@@ -76,10 +76,10 @@ def issue_payment(desk, package, name="kuitansi"):
 
 
 def answer_repeat(case, issue):
-    """Return a case with the answer to its only problem, which is that an invoice was paid before."""
-    (question,) = refuse(lambda: issue(case))
-    assert question.path.startswith(PAID_BEFORE)
-    return with_values(case, {question.path: ANSWER})
+    """Return a case with the answers to its only problems, which are that invoices were paid before."""
+    answers = plan_answers(refuse(lambda: issue(case)))
+    assert [path for path in answers if not path.startswith(PAID_BEFORE)] == []
+    return with_values(case, answers)
 
 
 def pay(desk, name, changes):

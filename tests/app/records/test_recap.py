@@ -18,11 +18,11 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.store.rounds import Round, RoundBook
 from pbj_rules.store.tables import ISSUED
 from tests.app.packages_in_work import WHO, issue_all, load_unnumbered
-from tests.app.questions import CHANGED, issue_confirming
 from tests.app.records.purchases import buy, forget_payments
 from tests.documents.fields.payments import prepare
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import unpack
+from tests.support.answering import issue_stored
 from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
 from tests.support.staff import load_tender, staff_office
 from tests.support.trials import subset
@@ -62,12 +62,12 @@ def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed
         fitting = [number for number, state in states.items() if bool(state) == (act == "reopen")]
         number = random.choice(fitting) if fitting and act != "issue" else None
         if number is None:
-            number = buy(desk, f"beli-{step}", draw())
-            files[number], states[number] = desk.download(number, "kuitansi"), ""
+            number = buy(desk, f"beli-{step}", draw(), issue=False)
+            files[number], states[number] = issue_stored(desk, number, WHO, ["kuitansi"])[0].content, ""
         elif act in ("correct", "archive"):
             desk.corrections.begin(number, WHO, "kuitansi", "salah hitung")
             desk.fill(number, WHO, draw())
-            files[number] = issue_confirming(desk, number, ["kuitansi"], CHANGED)[0].content
+            files[number] = issue_stored(desk, number, WHO, ["kuitansi"])[0].content
             states[number] = desk.closing.archive(number, WHO, "selesai").stored.closed if act == "archive" else ""
         elif act == "edit":  # it changes nothing until a correction is issued
             desk.fill(number, WHO, draw())

@@ -199,7 +199,7 @@ def test_an_own_final_handover_may_not_silently_certify_maintenance(tmp_path, co
 
 
 def test_a_final_handover_after_a_termination_is_doubted(story):
-    story.hand_over("2026-09-01", 1)
+    hand_over(story)
     story.record("pemutusan-kontrak", "2026-11-02", sebab="lalai")
     story.record("pemutusan-kontrak", "2026-11-24", prestasi=100)
     assert DOUBT in issue(story, story.add("bast-akhir", "2027-03-02"))[1]
@@ -244,6 +244,7 @@ def test_only_an_advance_that_was_paid_is_claimed(story, advance, doubts):
 
 @pytest.mark.parametrize("issued", [0, 1, 2])
 def test_a_termination_names_each_payment_that_is_only_a_draft(story, issued):
+    story.fill({"isian.kontrak.cara_bayar": "bulanan"})
     story.progress("2026-08-03", 40)
     payments = [story.add("ba-uang-muka", "2026-07-08", **ADVANCE)]
     payments.append(story.add("ba-pembayaran", "2026-08-04", bruto=40_000_000))

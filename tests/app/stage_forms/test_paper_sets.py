@@ -9,6 +9,7 @@ from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError
 from pbj_rules.documents.papers import pdf
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
+from tests.app.questions import issue_asked
 from tests.documents.reading_word import whole_text
 
 
@@ -31,7 +32,8 @@ def test_a_set_cites_its_own_numbers_in_any_order(desk, names):
 def test_a_set_prints_what_single_issues_print(desk, names):
     together = desk.paper_sets.issue(1, WHO, names)
     desk.begin(load_unnumbered(PURCHASE) | {"kasus": "satu-satu"}, WHO)
-    assert issue_all(desk, 2) == []
+    assert issue_all(desk, 2) == ["kuitansi"]
+    issue_asked(desk, 2, ["kuitansi"], "tagihan-sudah-dibayar")  # it is the same purchase
     for paper, name in zip(together, names, strict=True):
         words = read_words(desk, 2, name)
         for first, second in zip(*(desk.package(at).papers for at in (1, 2)), strict=True):

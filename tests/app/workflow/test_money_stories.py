@@ -203,7 +203,7 @@ def test_a_contract_terminated_while_late_is_fined_to_that_day(desk):
     story.pay_advance("2026-07-09", 99_900_000)
     story.progress("2026-08-03", 31)
     story.pay("2026-08-04")
-    story.give_chance("2026-09-03", "2026-10-23")
+    story.issue(story.give_chance("2026-09-03", "2026-10-23"))
     story.progress("2026-10-05", 55)
     story.terminate("2026-10-08", "2026-10-26")
     with pytest.raises(InputError, match="terlambat 53 hari yang belum didenda"):

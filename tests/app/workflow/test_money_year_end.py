@@ -283,21 +283,23 @@ def test_the_rest_of_an_order_gets_its_own_handover_and_receipt(desk, day):
 
 def test_an_order_is_work_until_its_rest_is_received_and_paid(desk):
     part = {"isian.bast-pembelian.rincian[1].volume": "4000 unit", "isian.kuitansi.jumlah_pembayaran": 4_440_000}
-    story = Story(desk, purchase("Belanja Amplop", [("Amplop", 5_000, 1_110)], part))
+    story = Story(desk, purchase("Belanja Amplop", [("Amplop", 5_000, 1_110)], part, day="2026-11-18"))
     story.issue_purchase()
     assert story.list_tasks() == {"Serah terima sisa pesanan": 1_110_000}
-    story.fill({"isian.bast-pembelian[2]": {"tanggal": "2026-11-24"}})
+    story.fill({"isian.bast-pembelian[2]": {"tanggal": "2026-11-25"}})
     story.issue("bast-pembelian.2")
     assert story.list_tasks() == {"Pembayaran sisa pesanan": 1_110_000}
-    story.fill({"isian.kuitansi[2]": {"tanggal": "2026-11-24"}})
+    story.fill({"isian.kuitansi[2]": {"tanggal": "2026-11-25"}})
     story.issue("kuitansi.2")
     assert not story.list_tasks()
 
 
 def test_a_discount_leaves_no_work(desk):
     discount = {"isian.kuitansi.jumlah_pembayaran": 5_500_000}
-    story = Story(desk, purchase("Belanja Pena", [("Pena", 5_000, 1_110)], discount))
-    story.issue_purchase()
+    story = Story(desk, purchase("Belanja Pena", [("Pena", 5_000, 1_110)], discount, day="2026-11-19"))
+    story.issue("nota-pesanan")
+    story.issue("bast-pembelian")
+    story.issue_payment("kuitansi", "kuitansi-bukan-nilai-pesanan")
     assert not story.list_tasks()
 
 

@@ -13,6 +13,7 @@ from pbj_rules.app.packages.windows import find_package_windows
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.inputs.places import value_at, values_at_places
 from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.questions import issue_confirming
 from tests.app.stage_forms.stages import Screen
 from tests.app.workflow.cases import FAILED, SAMPLES
 from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
@@ -88,7 +89,7 @@ def repeat_evaluation(desk, *, is_issued):
     desk.fill(number, WHO, {"isian.jadwal": {}})
     if is_issued:
         for paper in ("jadwal-pemilihan", "pengumuman-tender", "ba-evaluasi", "bahp", "pengumuman-pemenang"):
-            desk.issue(number, WHO, paper)
+            issue_confirming(desk, number, [paper], "koreksi-aritmatik-pada-lumsum")  # it has no contract yet
     desk.fill(number, WHO, {"fakta.ada_sanggah": True, "fakta.sanggah_diterima": True})
     return desk.rounds.start(number, WHO, "evaluasi-ulang")
 

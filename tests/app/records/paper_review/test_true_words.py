@@ -1,9 +1,11 @@
 """A contract keeps its draft's words or says where not, an accepted point is printed, and comments are true."""
 
 import re
+from datetime import UTC, date, datetime
 from itertools import groupby
 
 import pytest
+from attrs import evolve
 from docx.text.paragraph import Paragraph
 
 from pbj_rules import Office, with_values
@@ -19,6 +21,7 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.questions import issue_asked
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
+from tests.app.web.days.diary import Diary
 from tests.documents.reading_word import whole_text
 from tests.support.answering import plan_answers, refuse
 from tests.support.reviewer import Draft
@@ -37,11 +40,24 @@ CASES = {
 }
 
 
+@pytest.fixture
+def desk(desk):
+    return evolve(desk, now=lambda: datetime(2027, 12, 1, tzinfo=UTC))
+
+
+@pytest.fixture
+def late_2027():
+    """The clock stands after the papers of these cases."""
+    with Diary(date(2027, 12, 1)).run_clock():
+        yield
+
+
 def list_departures(papers):
     return [text for paper in papers for text in list_warnings(paper, "syarat-kontrak")]
 
 
 @pytest.mark.parametrize("contract", subset(CASES, ["spk"]))
+@pytest.mark.usefixtures("late_2027")
 def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path, contract):
     write_office(tmp_path)
     desk = Desk.open(tmp_path)
@@ -60,6 +76,7 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
         assert doubt.text in warning
 
 
+@pytest.mark.usefixtures("late_2027")
 def test_a_host_that_keeps_the_records_is_asked_too(tmp_path):
     write_office(tmp_path)
 
