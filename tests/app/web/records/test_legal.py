@@ -19,6 +19,7 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import PURCHASE, issue_all, load_unnumbered
 from tests.app.web.pages import words_of
 from tests.app.web.records.cases import CASE
+from tests.support.answering import issue_stored
 from tests.support.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"
@@ -134,7 +135,7 @@ def test_only_papers_issued_as_approved_are_spared_a_later_profile(own_folder):
         desk.sign(number, "Sari", desk.review(number).seal, agreed=True, note="")
     assert issue_all(desk, 1) == []
     rename_official(desk, "Budi Baru")
-    assert issue_all(desk, 2) == []
+    issue_stored(desk, 2, "Ani", list(desk.package(2).produced))  # the gate asks about the lapsed approval
     assert [desk.review(number).has_changed for number in (1, 2)] == [False, True]
 
 
