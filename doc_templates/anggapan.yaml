@@ -69,6 +69,7 @@ dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naska
   - isian.sk-ppk.pelimpahan
   - paket.tahun_anggaran
   - pejabat.* # pangkat dan golongan yang pernah terbit untuk orang yang sama
+  - isian.kontrak.nilai_sebelum_ppn
   - isian.*.perlakuan_ppn
   - isian.*.tanggal_faktur
   - isian.*.tahun_beban

@@ -10,9 +10,11 @@ from attrs import evolve
 
 from pbj_rules.documents.finals.batch import make_finals
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.papers.contradicting import is_touched
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.model import Office
 from pbj_rules.office.parts import OfficeParts
@@ -61,12 +63,20 @@ def staff_with_examples(office: OfficeParts) -> OfficeParts:
     return office.using(profile=profile)
 
 
-def make_paper(prepared: CaseView, name: str, findings: Sequence[Pemeriksaan]) -> Paper:
-    """Return a paper as it would be issued; a draft if the sample lacks an office's own values. Raises InputError."""
+def make_paper(prepared: CaseView, name: str, errors: Sequence[Pemeriksaan]) -> Paper:
+    """Return a paper as it would be issued; a draft if the sample lacks an office's own values.
+
+    Raises InputError for those of some ``errors`` that are about what it says.
+    """
     is_demo = prepared.profile.examples.is_demo
     (made,) = prepared.papers.draft([name])
     if all(place.endswith(".nomor") for place in made.kosong):
-        (made,) = make_finals(prepared.papers, findings, [name], _SampleNumbers("" if is_demo else "CONTOH-"))
+        prints = prepared.papers.match_printed(made.production)
+        if own := [error for error in errors if is_touched(error, made.production, prints)]:
+            raise InputError(
+                Problem(error.pesan.removesuffix("."), path=error.tempat[0], kode="pemeriksaan-salah") for error in own
+            )
+        (made,) = make_finals(prepared.papers, (), [name], _SampleNumbers("" if is_demo else "CONTOH-"))
     if is_demo:
         return made.paper
     parts = unpack(made.paper.content)

@@ -30,6 +30,7 @@ from pbj_rules.documents.fields.levels import Level
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.case.reasons import is_tied
 from pbj_rules.errors import InputError, Problem, Refusal
+from pbj_rules.inputs.places import with_values
 from pbj_rules.office.issuing.doubts import weigh_doubt
 from pbj_rules.office.issuing.refusal import describe_answers, require_settled
 from pbj_rules.values.parse import parse_value
@@ -123,6 +124,8 @@ class Purchases:
     def _store(self, screen: Screen, act: Act, reasons: Mapping[str, str]) -> Package:
         draft, access = screen.draft, screen.draft.access
         file: dict[str, Any] = draft.build_ordinary_file() if act == "biasa" else draft.build_file()
+        if act in ("terbit", "wakili"):
+            file = with_values(file, screen.offered)
         if reasons:
             file["alasan"] = dict(reasons)
         # Issuing records the answers to the gate, which knows nothing of the shop and the plan line.
