@@ -24,16 +24,12 @@ _LAST_YEAR = 2027  # the final handover of works comes after it
 
 @frozen
 class DailyFiller(Filler):
-    """Also gives the SPSE code when the form offers it, and names different people for the swakelola teams."""
+    """Also gives the SPSE code when the form offers it."""
 
     diary: Diary
 
     def _is_wanted(self, control):
         return control.name == "paket.kode_tender" or super()._is_wanted(control)
-
-    def _choose_value(self, control):
-        team = re.search(r"tim_(\w+)\[\d+\]\.nama$", control.name)
-        return f"Anggota {team[1].title()}" if team else super()._choose_value(control)
 
     def _choose_dates(self, places):
         return {place: spell(self._choose_date(place)) for place in places}

@@ -64,6 +64,8 @@ def invent_value(place: str, kind: str) -> str:
         return f"198101012006011{zlib.crc32(place.encode()) % 1000:03}"
     if kind in _BY_KIND:
         return _BY_KIND[kind]
+    if team := re.search(r"tim_(\w+)\[\d+\]\.nama$", place):
+        return f"Anggota {team[1].title()}"
     words = re.findall(r"[a-z_]+|[0-9]+", place)
     return "-".join(["rekaan", *words[-2:]])
 
