@@ -1,6 +1,7 @@
 """An outcome that triggers a paper selects its own words, and a replaced block says what it drops."""
 
 import shutil
+from functools import partial
 
 import docx
 import pytest
@@ -14,6 +15,7 @@ from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
 from tests.app.web.forms import load_sample
 from tests.documents.reading_word import whole_text
 from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.support.answering import answer_case, issue_answering
 from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
@@ -41,10 +43,12 @@ def list_errors(folder):
 
 
 def issue_refusal(folder):
+    """Return the note, which is issued only after the answers to the doubts about its template."""
     case = {"kasus": "a", "sop": "persiapan-pengadaan", "tanggal": "2020-07-06", "paket": load_sample(TENDER)["paket"]}
     case["fakta"] = {"spek_rab_disetujui": [False]}
     case["isian"] = {NOTE: {"tanggal": "2020-07-09", "uraian": "RAB terlalu mahal."}}
-    (paper,) = Office.open(folder).prepare(case).render([NOTE], final=True)
+    issue = partial(Office.open(folder).render, only=[NOTE], final=True)
+    (paper,) = issue(answer_case(case, issue))
     return paper
 
 
@@ -64,7 +68,7 @@ def test_every_shipped_trigger_has_its_words():
 
 
 @pytest.mark.parametrize("declared", ["", "mungkin: [persetujuan-spek-rab]\n"], ids=["trigger", "also possible"])
-def test_an_added_trigger_is_an_error_and_warns(folder, declared):
+def test_an_added_trigger_is_an_error_and_asks(folder, declared):
     (folder / f"isian/{NOTE}.yaml").write_text(TRIGGER + declared)
     (error,) = list_errors(folder)
     assert "`ditolak` dari keputusan `persetujuan-spek-rab`" in error
@@ -118,7 +122,7 @@ def test_a_fixed_letterhead_warns_on_every_paper_of_a_department_and_on_no_other
     office = Office.open(folder)
     (warning,) = list_block_warnings(office.templates)
     assert "`kop.alamat`, `kop.induk`, `kop.nama`" in warning
-    papers = office.prepare(load_sample(TENDER)).render(final=True)
+    papers = issue_answering(load_sample(TENDER), partial(office.render, final=True))
     usual = Office.open().prepare(load_sample(TENDER)).render()
     for paper, draft in zip(papers, usual, strict=True):
         is_of_department = "dinkes@contoh.example" in whole_text(draft.content)

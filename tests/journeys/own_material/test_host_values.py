@@ -5,6 +5,7 @@ from datetime import UTC, datetime, time, timedelta, timezone
 from decimal import ROUND_DOWN, Context, Decimal, FloatOperation, Inexact, Rounded, localcontext
 
 import pytest
+from attrs import evolve
 
 from pbj_rules import InputError, missing, why_not, with_values
 from pbj_rules.app.admin.importing import import_packages
@@ -55,9 +56,10 @@ def test_one_sen_above_the_threshold_with_twelve_digits(office):
 
 
 def test_a_decimal_context_changes_no_recap(desk):
+    desk = evolve(desk, now=lambda: datetime(2026, 10, 13, 3, tzinfo=UTC))  # the day of the receipts
     with localcontext(HOSTILE):
-        for name in "ab":
-            buy(desk, name, {"isian.nota-pesanan.rincian[1].harga_satuan": Decimal("1234567.89")})
+        for name, price in ("a", "1234567.89"), ("b", "1134567.89"):
+            buy(desk, name, {"isian.nota-pesanan.rincian[1].harga_satuan": Decimal(price)})
         found = desk.recap.read(2026).to_dict(["penyedia"])
         assert desk.recap.export(2026)
     assert found == desk.recap.read(2026).to_dict(["penyedia"])
