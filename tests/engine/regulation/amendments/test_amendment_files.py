@@ -24,6 +24,7 @@ from tests.engine.regulation.amendments.authoring import (
     write_rules,
     write_template,
 )
+from tests.support.answering import plan_answers, refuse
 
 EVE, FIRST_DAY = date(2020, 3, 31), date(2020, 4, 1)
 WORDS = "akun auditor berlaku 14 hari"
@@ -146,6 +147,9 @@ def test_its_paper_is_issued_from_a_stored_package(office):
     desk, case = Desk.open(get_parts(office).folder), load_sample("mulai/pemenang-oleh-pa")
     package = desk.begin(case, "Staf")
     desk.answer(package.id, "Staf", "sekda_setuju", True)
+    (question,) = refuse(lambda: desk.issue(package.id, "Staf", "persetujuan-sekda"))
+    assert question.path.startswith("alasan.templat-kantor-belum-tentu-benar-k")  # it reads the same after a refusal
+    desk.fill(package.id, "Staf", plan_answers([question]))
     paper = desk.issue(package.id, "Staf", "persetujuan-sekda")
     assert f"Kami menyetujui hasil {case['paket']['nama']}." in read_text(paper.content)
     assert desk.verify(paper.content).catatan_kantor == "terbit"
