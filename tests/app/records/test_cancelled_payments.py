@@ -18,6 +18,7 @@ BOTH = [ADVANCE, INSTALMENT]
 def contract(desk):
     """A contract whose advance and first instalment are issued."""
     running = {"isian.pemutusan-kontrak": None, "isian.ba-pembayaran[1].kemajuan": 60}
+    running["isian.kontrak.cara_bayar"] = "bulanan"
     case = prepare("07b", running).typed.to_dict()
     desk.begin(with_values(case, {"isian.belanja.jenis": ORDINARY_KINDS[case["paket"]["jenis"]]}), WHO)
     for paper in BOTH:

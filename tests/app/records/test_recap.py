@@ -18,6 +18,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.store.rounds import Round, RoundBook
 from pbj_rules.store.tables import ISSUED
 from tests.app.packages_in_work import WHO, issue_all, load_unnumbered
+from tests.app.questions import issue_asked
 from tests.app.records.purchases import buy, forget_payments
 from tests.documents.fields.payments import prepare
 from tests.documents.reading_word import whole_text
@@ -142,7 +143,7 @@ def test_a_receipt_and_a_payment_record_of_one_payment_count_once(desk):
     contract |= {"mulai": "2026-10-06", "masa_hari": 8}
     signer = {"penyedia[1].wakil.jabatan": "Direktur"}
     number = buy(desk, changes={"isian.kontrak": contract, "isian.ba-pembayaran": record, **signer})
-    desk.issue(number, WHO, "ba-pembayaran")
+    issue_asked(desk, number, ["ba-pembayaran"], "pembayaran-terakhir-sebelum-serah-terima")
     assert [(one.naskah, one.bruto) for one in desk.recap.read(2026).pembayaran] == [("ba-pembayaran", 22_200_000)]
     october = desk.recap.read(2026, 10)
     assert (october.pembayaran, [one.sebab for one in october.tidak_dihitung]) == ((), ["ganda"])

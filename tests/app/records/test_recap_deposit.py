@@ -73,7 +73,8 @@ def test_a_receipt_gives_its_way_bases_and_rates(desk):
 
 def test_a_catered_meal_gives_its_regional_tax(desk):
     meal = {"paket.jenis": "jasa-lainnya", "isian.belanja.jenis": "jasa boga", "penyedia[1].perorangan": False}
-    buy(desk, changes=meal | {"isian.kuitansi.pajak_daerah": 2_200_000})
+    buy(desk, changes=meal | {"isian.kuitansi.pajak_daerah": 2_200_000}, issue=False)
+    issue_asked(desk, 1, ["kuitansi"], "jenis-belanja-belum-dipastikan")  # the sample's HPS has PPN
     (row,) = read_sheet(desk, "Pembayaran")
     assert (row["Pajak daerah dalam potongan lain"], row["Potongan lain"]) == (2_200_000, 2_200_000)
     assert (row["Dasar PPN"], row["Tarif PPN (%)"], row["PPN"]) == (None, None, 0)

@@ -23,7 +23,8 @@ FINE = 2_000_000  # 20 days at 1/1000 of Rp100 million before PPN
 
 def pay_late(desk):
     """Issue November's payment for goods of Rp111 million, less its fine."""
-    case = prepare("04a", {"isian.perhitungan-denda.nilai_bagian": None, KIND: "barang biasa"}).typed.to_dict()
+    stated = {KIND: "barang biasa", "penyedia[1].pkp": True}
+    case = prepare("04a", {"isian.perhitungan-denda.nilai_bagian": None} | stated).typed.to_dict()
     desk.issue(desk.begin(case, WHO).id, WHO, "ba-pembayaran")
 
 

@@ -22,11 +22,12 @@ def desk(tmp_path_factory):
 
 
 class WatchedStory(Story):
-    """Issues every paper, and keeps what its page had proposed."""
+    """Issues every paper, and keeps what its page had proposed. ``choices`` are made once the first page is read."""
 
-    def __init__(self, desk, case):
+    def __init__(self, desk, case, choices=None):
         super().__init__(desk, case)
         self.pages = {}
+        self.choices = choices or {}
 
     def record(self, paper, day, **values):
         name = self.add(paper, day, **values)
@@ -39,6 +40,9 @@ class WatchedStory(Story):
         page = SimpleNamespace(proposals=sheet.proposals, guesses=sheet.guesses, values=sheet.form.proposals)
         page.unstated = sheet.form.unstated
         page.sources = sheet.form.draft.trace().origins
+        self.fill(self.choices)
+        self.choices = {}
+        self.save()
         issued = self.desk.issue(self.id, WHO, paper)
         page.confirmed = issued.usulan
         self.pages[paper] = page
@@ -49,7 +53,9 @@ class WatchedStory(Story):
 def pages(desk):
     """The works contract of test_money_stories.py, from its SPK to its retention."""
     terms = {"termin": THIRDS, **half_in_advance(177_600_000)}
-    story = WatchedStory(desk, contract("Rehabilitasi Ruang Bersalin", 177_600_000, kind="konstruksi", **terms))
+    choices = {"isian.belanja.jenis": "pekerjaan konstruksi", "isian.kontrak.termin_terakhir": "prestasi pekerjaan"}
+    case = contract("Rehabilitasi Ruang Bersalin", 177_600_000, dict.fromkeys(choices), kind="konstruksi", **terms)
+    story = WatchedStory(desk, case, choices)
     story.fill({"isian.spk": CLERICAL["spk"]})
     story.issue("spk")
     story.pay_advance("2026-07-09", 88_800_000)

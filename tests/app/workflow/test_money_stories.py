@@ -26,6 +26,7 @@ from tests.support.trials import draw, sizes
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 PARTIAL = "pembayaran-sebagian-pada-kontrak-sekaligus"
+NEXT_YEAR = "pembayaran-sesudah-tahun-anggaran"
 CORRECTED = "Nilai yang baru sudah dicocokkan"
 REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"
 
@@ -224,7 +225,7 @@ def test_works_that_run_into_january_are_fined_until_they_are_offered(desk):
     assert "Rp142.080.000" in story.list_findings()[PARTIAL]
     story.hand_over("2027-01-20", 1, permohonan_tanggal="2027-01-18")
     story.fine("2027-01-21")
-    last = story.pay("2027-01-25")
+    last = story.pay("2027-01-25", NEXT_YEAR)
     assert (last.gross, last.fine) == (35_520_000, 31 * 160_000)
     assert "Beban Tahun Anggaran\n:\n2027" in last.text
 
@@ -239,7 +240,7 @@ def test_days_after_an_interim_fine_are_fined_once(desk):
     with pytest.raises(InputError, match="terlambat 22 hari yang belum didenda"):
         story.pay("2027-01-14")
     assert "Rp2.200.000,00" in story.fine("2027-01-13")
-    assert story.issue_payment("ba-pembayaran.2").fine == 2_200_000
+    assert story.issue_payment("ba-pembayaran.2", NEXT_YEAR).fine == 2_200_000
     assert PARTIAL in story.list_findings()
     counted, _ = story.read_recap(2027)
     assert [one.denda for one in counted] == [2_200_000]
@@ -358,8 +359,10 @@ def test_a_payment_cannot_cite_a_later_invoice(desk):
 def test_next_years_budget_pays_no_receipt_in_december(desk):
     case = purchase("Belanja Alat Tulis Tahun Depan", 5_550_000, {"paket.tahun_anggaran": 2027}, day="2026-12-22")
     story = Story(desk, case)
+    for paper in ("nota-pesanan", "bast-pembelian"):
+        story.issue(paper, "Dipesan lebih dahulu")
     with pytest.raises(InputError, match="tahun anggaran yang belum dimulai"):
-        story.issue_purchase()
+        story.issue("kuitansi")
     assert story.read_recap() == ([], [])
 
 
@@ -370,7 +373,7 @@ def test_next_years_budget_pays_no_advance_in_december(desk):
     with pytest.raises(InputError, match="tahun anggaran yang belum dimulai"):
         story.pay_advance("2026-12-23", 55_500_000)
     story.fill({"isian.ba-uang-muka[1].tanggal": "2027-01-04"})
-    assert story.issue_payment("ba-uang-muka").ppn == 5_500_000
+    assert story.issue_payment("ba-uang-muka", "pekerjaan-sebelum-tahun-anggaran").ppn == 5_500_000
 
 
 def test_a_receipt_after_the_last_review_of_the_tax_tables_says_so(desk):
@@ -400,7 +403,7 @@ def test_a_suppliers_new_status_holds_for_later_payments(desk):
     terms = {"kind": "jasa-lainnya", "end": "2026-10-05", "cara_bayar": "bulanan"}
     story = Story(desk, contract("Jasa Pemeliharaan Lift", [("Pemeliharaan bulanan", 3, 20_000_000)], status, **terms))
     story.progress("2026-08-05", "33,33")
-    first = story.pay("2026-08-06")
+    first = story.pay("2026-08-06", "tarif-umkm-tidak-berlaku")
     story.progress("2026-09-07", "66,67")
     second = story.pay("2026-09-08", perlakuan_ppn="tarif umum", perlakuan_pph="tarif umum")
     story.hand_over("2026-10-05", 3)

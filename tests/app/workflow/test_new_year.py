@@ -110,7 +110,7 @@ def test_an_office_goes_from_december_into_july(tmp_path):
     assert "4 Januari 2027 sampai dengan 3 April 2027" in " ".join(whole_text(signed.content).split())
     late.hand_over("2027-01-12", 50)
     late.fine("2027-01-13")
-    debt = late.pay("2027-01-14", **NEW_BUDGET)
+    debt = late.pay("2027-01-14", tahun_beban=2027, **NEW_BUDGET)
 
     clock.day = "2027-03-24"
     received = [{"volume_diterima": "1 paket", "mutu": "Baik", "sesuai": "ya"}]

@@ -13,7 +13,7 @@ from pbj_rules.app.packages.windows import find_package_windows
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.inputs.places import value_at, values_at_places
 from tests.app.packages_in_work import WHO, load_unnumbered
-from tests.app.questions import issue_confirming
+from tests.app.questions import issue_asked, issue_confirming
 from tests.app.stage_forms.stages import Screen
 from tests.app.workflow.cases import FAILED, SAMPLES
 from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
@@ -131,7 +131,7 @@ def test_a_new_round_waits_for_the_papers_of_the_old_one(desk):
     case = load_unnumbered("mulai/kuorum-gagal")
     earlier = evolve(desk, now=lambda: datetime(2020, 6, 10, 3, tzinfo=UTC))
     number = earlier.begin(case, WHO).id
-    failed_on = earlier.issue(number, WHO, "ba-tender-gagal").tanggal
+    failed_on = issue_asked(earlier, number, ["ba-tender-gagal"], "tanggal")[0].tanggal
 
     package = earlier.rounds.start(number, WHO, "tender-ulang")
 

@@ -234,8 +234,9 @@ def test_an_approved_addendum_releases_the_terms_and_is_shown_to_the_signer(desk
     package = desk.fill(1, WHO, {"isian.kontrak.masa_hari": 105, "isian.kontrak.uang_muka_persen": 10})
     assert not package.pending
     assert "selama 105 (seratus lima) hari" in read(desk.download(1, "kontrak"))
-    doubts = " ".join(doubt.text for doubt in desk.paper_sets.preview(1, ["kontrak"]).doubts)
-    assert "semula “90 hari”, menjadi “105 hari”" in doubts
+    preview = desk.paper_sets.preview(1, ["kontrak"])
+    doubts = " ".join(doubt.text for doubt in preview.doubts)
+    assert "semula “90 hari”, menjadi “105 hari”" in " ".join(finding.item.pesan for finding in preview.findings)
     assert "uang muka dalam persen dari tidak ada menjadi 10" in doubts
 
 
