@@ -173,9 +173,9 @@ def test_what_cannot_be_read_is_unknown_until_the_labels_fit(own_folder, desk):
 
 
 def test_a_case_file_counts_and_a_backup_carries_it(own_folder, tmp_path):
-    (file := tmp_path / "kasus.json").write_text(
-        json.dumps(prepare("01c", {"isian.belanja.jenis": "jasa boga"}).typed.to_dict())
-    )
+    stated = {"isian.belanja.jenis": "jasa boga", "penyedia[1].pkp": True, "penyedia[1].perorangan": False}
+    file = tmp_path / "kasus.json"
+    file.write_text(json.dumps(prepare("01c", stated).typed.to_dict()))
     only = ["--only", "ba-pembayaran", "--out", str(tmp_path / "keluar")]
     main(["run", str(file), "--final", "--kantor", str(own_folder), *only])
     Desk.open(own_folder).back_up(tmp_path / "cadangan.sqlite")

@@ -1,6 +1,6 @@
 """A tender's issued award, and what changes its bidders' results."""
 
-from tests.app.questions import CHANGED, NEW_WINNER, issue_confirming
+from tests.app.questions import CHANGED, NEW_WINNER, RENAMED, issue_confirming
 from tests.documents.fields.bidders.tender import load_award, load_tender
 
 WHO = "Pokja"
@@ -31,7 +31,7 @@ def correct_award(desk, changes):
 
 def issue_corrections(desk, *names):
     """Return corrected papers, after confirming what they change and whom they still fail for a sanction."""
-    return issue_confirming(desk, 1, names, CHANGED, NEW_WINNER, "sanksi", who=WHO)
+    return issue_confirming(desk, 1, names, CHANGED, NEW_WINNER, RENAMED, "sanksi", who=WHO)
 
 
 def import_list(client, name, npwp, lost=0):

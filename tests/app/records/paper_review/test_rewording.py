@@ -254,7 +254,7 @@ def test_a_new_round_inherits_nothing(desk, step, paper):
     case["isian"][paper]["ubah_kata"] = [{"semula": "Nama Paket", "menjadi": "Judul Paket", "ke": 1}]
     desk.begin(case, "Staf")
     sign(desk, "hps", paper)
-    desk.paper_sets.issue(1, "Staf", ["hps", paper])
+    issue_asked(desk, 1, ["hps", paper], "perubahan-kata-dapat-bergeser")
     assert "Judul Paket" in read(desk, paper)
     package = desk.rounds.start(1, "Staf", step)
     assert "Judul Paket" not in read(desk, paper)

@@ -20,10 +20,10 @@ from pbj_rules.review.remarks.originals import render_original
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.questions import issue_asked
-from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
+from tests.app.records.paper_review.steps import GENSET, edit_template, list_warnings, propose, read, sign
 from tests.app.web.days.diary import Diary
 from tests.documents.reading_word import whole_text
-from tests.support.answering import plan_answers, refuse
+from tests.support.answering import issue_stored, plan_answers, refuse
 from tests.support.reviewer import Draft
 from tests.support.trials import subset
 
@@ -265,5 +265,6 @@ def test_an_evaluation_does_not_claim_the_opening():
 def test_naming_the_signer_as_kpa_afterwards_asks_for_no_correction(desk):
     head = {"nama": "Kepala Uji", "nip": "197001011995031007", "pangkat": "Pembina", "jabatan": "Kepala Bidang"}
     desk.begin(GENSET | {"pejabat": {"pejabat_penandatangan_kontrak": head}}, "Staf")
-    issue_until(desk, "sppbj")
+    names = list(desk.package(1).produced)
+    issue_stored(desk, 1, "Staf", names[: names.index("sppbj") + 1])
     assert desk.fill(1, "Staf", {"pejabat.pa_kpa": head}).pending == ()
