@@ -29,6 +29,7 @@ THIRD_FIRM = (r"^#(?=  )", "")
 NO_FAILURE = (r"^  ba-tender-gagal:\n(?:    .*\n)+", "")
 TWO_BIDS = (r"jumlah_penawaran: 3", "jumlah_penawaran: 2")
 TWO_FIRMS = (r"^  - nama: PT Contoh Delapan\n(?:    .*\n)+", "")
+RAISED_BUDGET = (r"pagu: Rp8\.000\.000\.000", "pagu: Rp100.000.000.001")
 # A sample, its edits as patterns and replacements, what the demo then prints, and words of a paper that it names.
 INVITED = {
     "later-letter": (
@@ -84,7 +85,7 @@ INVITED = {
     ),
     "above-the-threshold": (
         "pemenang-oleh-pokja",
-        [(r"pagu: Rp8\.000\.000\.000", "pagu: Rp100.000.000.001")],
+        [RAISED_BUDGET, (r"^kasus:", "alasan: {jumlah-uang-tidak-wajar: Pagunya memang sebesar itu}\nkasus:")],
         ["penetap-pemenang = pa-kpa", "(PA/KPA) names the winner", "Rp100.000.000.001"],
         "sehingga pemenang ditetapkan oleh Pengguna Anggaran",
     ),
@@ -147,6 +148,14 @@ def test_it_follows_an_invited_edit(run_demo, edit):
     assert words in read_named_papers(shown)
     if words:
         assert "Tertahan" not in shown
+
+
+def test_a_budget_far_above_its_estimate_gives_the_question_and_drafts(run_demo):
+    shown = run_demo({"pemenang-oleh-pokja": edit_sample("pemenang-oleh-pokja", [RAISED_BUDGET])})
+    assert "penetap-pemenang = pa-kpa" in shown
+    assert re.search(r"Tertahan: .*jauh di atas HPS", join_lines(shown))
+    assert "konsep" in shown
+    assert "ditetapkan oleh Pengguna Anggaran" in read_named_papers(shown)
 
 
 def test_every_invitation_is_tried():
