@@ -9,10 +9,10 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import UNPAID
 from tests.app.offices import borrow_office
-from tests.app.questions import FOLLOWS_ISSUED, issue_asked, issue_confirming, name_cause
+from tests.app.questions import FOLLOWS_ISSUED, issue_confirming, name_cause
 from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
 from tests.documents.reading_word import whole_text
-from tests.support.answering import refuse
+from tests.support.answering import issue_stored, refuse
 from tests.support.covering_samples import SAMPLES
 
 DOUBT = "jaminan-perlu-dipastikan"
@@ -120,7 +120,8 @@ def test_a_bond_that_is_recorded_twice_is_not_counted_twice_silently(story, add_
     (twin,) = [row for row in bonds if row["jenis"] == kind]
     story.fill({f"isian.kontrak.jaminan[{len(bonds) + 1}]": twin})
     story.save()
-    (paper,) = issue_asked(story.desk, story.id, [name], "salah-ketik")
+    assert "salah-ketik" in map(name_cause, refuse(lambda: story.issue(name)))
+    (paper,) = issue_stored(story.desk, story.id, WHO, [name])
     assert DOUBT in [warning.pemeriksaan for warning in paper.peringatan]
 
 
@@ -167,7 +168,8 @@ def test_the_final_handover_asks_what_is_left_to_return(story, state, returned, 
     begin_maintenance(story)
     story.pay("2026-09-04")
     story.record("surat-jaminan", "2026-11-02", jenis="pemeliharaan", **state)
-    content, found = issue(story, story.add("bast-akhir", "2027-03-02", nilai_dikembalikan=returned))
+    handover = story.add("bast-akhir", "2027-03-02", nilai_dikembalikan=returned)
+    content, found = issue(story, handover, *(["satu-fakta-dua-nilai"] if state is DISOWNED else []))
     amount = whole_text(content).partition("jaminan pemeliharaan kepada Penyedia sebesar ")[2].partition(",")[0]
     assert (amount, found) == (printed, doubts)
     assert ("telah melaksanakan kewajibannya" in whole_text(content)) is (returned not in (0, 2_000_000))

@@ -405,7 +405,7 @@ def test_a_suppliers_new_status_holds_for_later_payments(desk):
     story.progress("2026-08-05", "33,33")
     first = story.pay("2026-08-06", "tarif-umkm-tidak-berlaku")
     story.progress("2026-09-07", "66,67")
-    second = story.pay("2026-09-08", perlakuan_ppn="tarif umum", perlakuan_pph="tarif umum")
+    second = story.pay("2026-09-08", "pembayaran-salah-hitung", perlakuan_ppn="tarif umum", perlakuan_pph="tarif umum")
     story.hand_over("2026-10-05", 3)
     third = story.pay("2026-10-06")
     assert (first.ppn, first.pph) == (0, 99_990)

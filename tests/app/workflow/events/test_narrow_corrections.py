@@ -83,7 +83,7 @@ def test_the_next_payment_settles_a_corrected_amount(package):
         package.pay("2026-05-04")
     assert package.list_gross() == [7_770_000, MONTH, MONTH, 8_880_000]
     package.fill({"isian.ba-pembayaran[4].bruto": 8_880_000})
-    package.issue_asked("ba-pembayaran.4", "pembayaran-bulanan-tidak-cocok")
+    package.issue("ba-pembayaran.4")
     assert UNSETTLED not in package.findings
 
 
