@@ -34,7 +34,7 @@ def weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> Ite
             continue
         for shown in select_findings([finding], production, prints, view.papers, view.weigh_finding):
             has_slip = bool(finding.slip) and (finding.slip == EVERY_PAPER or prints(finding.slip))
-            is_own = paper.key in map(find_paper, finding.tempat[:1])
+            is_own = paper.key in map(find_paper, finding.tempat[:1]) and not view.rests_on_leftover(finding)
             asks = listed is Level.ASK and (is_own or not view.is_later_matter(finding, production, prints))
             yield shown, _weigh_shown(shown, has_slip=has_slip, asks=asks and not _is_about_absent(view, finding))
 

@@ -359,6 +359,9 @@ def test_a_payment_cannot_cite_a_later_invoice(desk):
 def test_next_years_budget_pays_no_receipt_in_december(desk):
     case = purchase("Belanja Alat Tulis Tahun Depan", 5_550_000, {"paket.tahun_anggaran": 2027}, day="2026-12-22")
     story = Story(desk, case)
+    with pytest.raises(InputError, match="sebelum Tahun Anggaran 2027") as refusal:
+        story.issue("nota-pesanan")
+    assert len(refusal.value.problems) == 1
     for paper in ("nota-pesanan", "bast-pembelian"):
         story.issue(paper, "Dipesan lebih dahulu")
     with pytest.raises(InputError, match="tahun anggaran yang belum dimulai"):

@@ -91,18 +91,12 @@ def _join_slip(doubt: Doubt, view: CaseView, paper: Candidate) -> Doubt:
 
 
 def _list_questioned_days(subject: Subject) -> set[date | None]:
-    """Return the days of the payments whose budget year an error asks about, or somebody has typed."""
-    definitions = subject.templates.definitions
+    """Return the days of the papers whose budget year a finding already asks about."""
+    about_year = subject.templates.definitions.findings.about_year
     days = set()
     for paper in subject.papers:
-        if paper.key.id not in definitions.payments.papers:
-            continue
-        view = subject.get_view(paper)
-        for finding in view.findings:
-            if finding.id not in definitions.findings.about_year or paper.key not in map(find_paper, finding.tempat):
-                continue
-            is_typed = read_place(view.typed, f"{paper.key.place}.{definitions.payments.charged}") is not None
-            if finding.tingkat == "salah" or is_typed:
+        for finding in subject.get_view(paper).findings:
+            if finding.id in about_year and paper.key in map(find_paper, finding.tempat):
                 days.add(paper.day)
     return days
 
