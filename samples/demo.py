@@ -84,8 +84,12 @@ def show_papers(prepared: PreparedCase, decision: Keputusan | None, folder: Path
     try:
         finals = prepared.render(final=True)
     except InputError as error:
-        show_line("Tertahan", error.problems[0].message)
-        show_line("English", "The case is incomplete or contradicts itself, so its papers are drafts.")
+        problem = error.problems[0]
+        show_line("Tertahan", problem.message)
+        if problem.kode == "belum-dipastikan":
+            show_line("English", f"Its papers are drafts until that is mended, or answered in `{problem.path}`.")
+        else:
+            show_line("English", "The case is incomplete or contradicts itself, so its papers are drafts.")
     issued = {paper.name for paper in finals}
     papers = [*finals, *(draft for draft in prepared.render() if draft.name not in issued)]
     write_papers(papers, folder)

@@ -154,6 +154,7 @@ def test_a_budget_far_above_its_estimate_gives_the_question_and_drafts(run_demo)
     shown = run_demo({"pemenang-oleh-pokja": edit_sample("pemenang-oleh-pokja", [RAISED_BUDGET])})
     assert "penetap-pemenang = pa-kpa" in shown
     assert re.search(r"Tertahan: .*jauh di atas HPS", join_lines(shown))
+    assert "answered in `alasan.salah-ketik-" in join_lines(shown)
     assert "konsep" in shown
     assert "ditetapkan oleh Pengguna Anggaran" in read_named_papers(shown)
 
