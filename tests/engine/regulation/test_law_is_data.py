@@ -28,7 +28,7 @@ EXCEPTIONS = {
     ("statements.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",
     ("paper_states.py", "nomor-ganda"): "a key of the HTTP API, not the check",
-    ("issuing.py", "nomor-ganda"): "the code of a warning, not the check",
+    ("kept_papers.py", "nomor-ganda"): "the code of a warning, not the check",
     ("check_terms.py", "kontrak"): "a key of definisi.yaml, which names the paper",
     ("names.py", "pemenang-keluar"): "a template variable, not the check",
     ("common.py", "pemenang-keluar"): "a template variable, not the check",
