@@ -121,8 +121,8 @@ class Contract:
             problems = error.problems
             if set(map(name_cause, problems)) != self.expected:
                 raise
-        is_stopped, self.expected = UNCHOSEN in self.expected, set()
-        if is_stopped:
+        self.expected = set()
+        if any(problem.kode == UNCHOSEN for problem in problems):
             return draft_view(self.desk.package(self.id).bound, [name])[0]
         self.fill(plan_answers(problems))
         return self.desk.issue(self.id, WHO, name)

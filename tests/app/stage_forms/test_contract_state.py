@@ -186,9 +186,9 @@ def test_a_renewed_bond_is_returned_once_or_asked_about(desk, relation, returned
 def test_the_whole_of_a_replacement_certifies_the_maintenance(desk, relation):
     works = begin_bonded(desk)
     works.add_bond(bond("pemeliharaan", "JM-2", RETENTION, HANDOVER, "2025-03-10", sifat=relation))
-    works.pay("2024-08-02")
     with works.refused_for([] if relation else [UNCHOSEN]):
-        works.hand_over_finally(nilai_dikembalikan=RETENTION)
+        works.pay("2024-08-02")
+    works.hand_over_finally(nilai_dikembalikan=RETENTION)
     assert (CERTIFIED in works.text, works.marks) == ((True, set()) if relation else (False, {UNCHOSEN}))
 
 
