@@ -119,7 +119,7 @@ SPECIAL = {
     ),
     "caterer": (receipt("Jasa Katering", 15_000_000, CATERER), "jasa boga", {}, 0, 300_000),
     "caterer-without-npwp": (
-        receipt("Jasa Katering", 15_000_000, CATERER | {"penyedia[1].npwp": None}),
+        receipt("Jasa Katering", 15_000_000, CATERER | {"penyedia[1].npwp": None, "penyedia[1].pkp": "tidak"}),
         "jasa boga",
         {"penyedia[1].status_pph": "tanpa NPWP"},
         0,
