@@ -80,12 +80,14 @@ def test_papers_come_from_the_package(desk, file, run):
     assert (code, desk.package(1).left[0].number, "juga memuat isian.hps.nomor" in said) == (0, "027/5/HPS/2020", True)
 
 
-def test_a_changed_file_is_refused_but_still_fetches_what_was_issued(desk, file, run, tmp_path):
+def test_a_changed_file_is_refused_and_told_how_to_fetch_what_was_issued(desk, file, run, tmp_path):
     issued = desk.issue(1, WHO, "hps")
     changed = with_values(file, {PRICE: 520_000_000})
     code, said = run(changed, "hps")
     assert (code, PRICE in said, (tmp_path / "out" / issued.name).exists()) == (2, True, False)
-    assert Office(desk.office()).render(changed, only=["hps"])[0].content == issued.content
+    assert "unduh" in said
+    assert "tanpa `final`" not in said
+    assert desk.download(1, "hps") == issued.content
     correction = {"isian.hps.koreksi": {"nomor": issued.nomor, "sebab": "salah ketik"}}
     assert run(with_values(file, correction | {"paket.lokasi": "Juai"}), "hps")[0] != 0
     assert list_issues(desk) == [("hps", WHO)]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Final
 
 from attrs import evolve
 
@@ -18,8 +17,6 @@ from pbj_rules.office.issuing.case_warnings import list_case_warnings
 from pbj_rules.office.issuing.conflicts import describe_overruled
 from pbj_rules.office.issuing.doubts import FOLLOWS_ISSUED, Candidate, Doubt, Subject
 from pbj_rules.office.issuing.winner_changes import describe_changed_list
-
-_FETCH: Final = "berkas yang sudah terbit tetap dapat diambil: minta naskah ini tanpa `final`, atau unduh dari paketnya"
 
 
 def find_case_warnings(subject: Subject) -> Iterator[Doubt]:
@@ -55,7 +52,7 @@ def find_paper_warnings(subject: Subject) -> Iterator[Doubt]:
             if paper in new:
                 yield doubt
             elif warning.kode in (CASE_CHANGED, REVERSED) and issued is not None and issued.values is not None:
-                yield evolve(doubt, places=(paper.key.place,), remedy=_FETCH)
+                yield evolve(doubt, places=(paper.key.place,), remedy=_advise_fetching(subject))
             else:  # the first releases kept no values, so a new template may be all that differs
                 yield evolve(doubt, level=Level.NOTE)
 
@@ -68,7 +65,13 @@ def find_changed_cases(subject: Subject) -> Iterator[Doubt]:
         is_told = any(warning.kode in (CASE_CHANGED, REVERSED) for warning in paper.warnings)
         if pending is not None and paper not in new and not is_told:
             text = pending.warning.removesuffix(".")
-            yield Doubt(CASE_CHANGED, text, (paper.name,), places=(paper.key.place,), remedy=_FETCH)
+            yield Doubt(CASE_CHANGED, text, (paper.name,), places=(paper.key.place,), remedy=_advise_fetching(subject))
+
+
+def _advise_fetching(subject: Subject) -> str:
+    """A file that differs from its stored package may not read that package, so it gets only drafts."""
+    way = "minta naskah ini tanpa `final`" if subject.stored is None else "unduh dari paketnya"
+    return f"berkas yang sudah terbit tetap dapat diambil: {way}"
 
 
 def _doubt_followed(subject: Subject, paper: Candidate) -> Iterator[Doubt]:
