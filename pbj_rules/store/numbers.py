@@ -59,6 +59,7 @@ _ISSUED: Final = select(*(one for one in ISSUED.c if one is not ISSUED.c.isi), C
 _ISSUED_IN_CASE: Final = _ISSUED.where(CASES.c.id == bindparam("case"))
 _IN_FORCE: Final = _ISSUED.add_columns(ISSUED_VALUES.c.nilai).outerjoin(ISSUED_VALUES).where(ISSUED.c.putaran == 0)
 _ISSUED_IN_ROUND: Final = _IN_FORCE.where(CASES.c.id == bindparam("case"))
+_ISSUED_IN_ENDED_ROUNDS: Final = _ISSUED_IN_CASE.where(ISSUED.c.putaran > 0)
 _WITHOUT_VALUES: Final = _ISSUED_IN_ROUND.where(ISSUED_VALUES.c.nilai.is_(None)).with_only_columns(ISSUED.c.id).limit(1)
 
 
@@ -257,6 +258,10 @@ class Numbering:
     def issued_in(self, case: int, *, all_rounds: bool = False) -> tuple[IssuedPaper, ...]:
         """The papers that left from a stored case; by default without those of ended rounds."""
         return self._load_issued(_ISSUED_IN_CASE if all_rounds else _ISSUED_IN_ROUND, case=case)
+
+    def issued_in_ended_rounds(self, case: int) -> tuple[IssuedPaper, ...]:
+        """Return the papers that `issued_in` leaves out by default."""
+        return self._load_issued(_ISSUED_IN_ENDED_ROUNDS, case=case)
 
     def issued(self, *conditions: ColumnElement[bool]) -> tuple[IssuedPaper, ...]:
         """The papers that left of which all this holds, in the order in which they did."""

@@ -83,6 +83,25 @@ def test_each_round_numbers_its_own_papers_and_all_stay_verifiable(desk, program
         desk.rounds.withdraw(number, WHO)
 
 
+def test_a_repeat_that_is_dated_before_the_failure_is_asked_about(desk):
+    desk = evolve(desk, now=lambda: NOW.replace(year=2021))
+    file = desk.office().engine.read(FAILED).to_dict()
+    file["isian"]["pengumuman-tender"].pop("nomor", None)
+    number = desk.begin(file, WHO).id
+    desk.issue(number, WHO, "pengumuman-tender")
+    minutes = desk.issue(number, WHO, "ba-tender-gagal")
+    desk.rounds.start(number, WHO, "tender-ulang")
+    desk.fill(number, WHO, file)
+
+    with pytest.raises(InputError, match="mengakhiri putaran sebelumnya") as refusal:
+        desk.issue(number, WHO, "pengumuman-tender")
+
+    (question,) = refusal.value.problems
+    assert minutes.nomor in question.message
+    desk.fill(number, WHO, {question.path: "Tanggal berita acara itu yang keliru"})
+    assert desk.issue(number, WHO, "pengumuman-tender").nomor.split("/")[1] == "2"
+
+
 def test_each_step_keeps_what_comes_before_it(desk, program):
     number = desk.begin(SAMPLES / "proses-utama/pengadaan-lengkap-barang.yaml", WHO).id
     for paper in ("hps", "pengumuman-tender", "ba-evaluasi"):

@@ -7,10 +7,12 @@ from datetime import date
 
 from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import read_place
+from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
-from pbj_rules.office.issuing.doubts import CONTRADICTS_ISSUED, Candidate, Doubt, Subject
+from pbj_rules.office.issuing.doubts import BACKDATED, CONTRADICTS_ISSUED, Candidate, Doubt, Subject
 from pbj_rules.office.issuing.finders.corrections import find_reversed_papers
+from pbj_rules.values.formatting import tanggal_panjang
 
 
 def find_ended_cases(subject: Subject) -> Iterator[Doubt]:
@@ -24,6 +26,27 @@ def find_ended_cases(subject: Subject) -> Iterator[Doubt]:
             if later and not _is_reversed(subject, name):
                 text = f"Naskah ini bertentangan dengan {name}, yang mengakhiri pemilihan ini. {advice}"
                 yield Doubt(CONTRADICTS_ISSUED, text, later, places=(key.place,))
+
+
+def find_early_repeats(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each paper of a new round that is dated before the paper that ended an earlier round."""
+    if subject.kept is None or subject.stored is None:
+        return
+    endings = subject.templates.definitions.papers.endings
+    earlier = subject.kept.numbers.issued_in_ended_rounds(subject.stored.id)
+    kinds = {source.partition(".")[0] for source in endings}
+    ending = next((issued for issued in reversed(earlier) if issued.letter.paper in kinds), None)
+    if ending is None:
+        return
+    repeated = {issued.letter.key for issued in earlier}
+    for paper in subject.new:
+        is_of_new_round = paper.key in repeated or any(paper.key.id in ruled_out for ruled_out in endings.values())
+        if is_of_new_round and paper.day is not None and paper.day < ending.letter.day:
+            ended = f"{describe_issued(ending)}, yang mengakhiri putaran sebelumnya"
+            text = f"bertanggal {tanggal_panjang(paper.day)}, sebelum {ended}"
+            key = name_question(BACKDATED, ending.number, paper.day)
+            places = (f"{paper.key.place}.tanggal",)
+            yield Doubt(BACKDATED, text, (paper.name,), day=paper.day.isoformat(), places=places, key=key)
 
 
 def _is_reversed(subject: Subject, name: str) -> bool:

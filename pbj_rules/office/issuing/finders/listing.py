@@ -56,6 +56,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     payments.find_unissued_payments,
     invoices.find_paid_invoices,
     endings.find_ended_cases,
+    endings.find_early_repeats,
     settings.find_own_parameters,
     settings.find_other_law,
     findings.find_findings,
