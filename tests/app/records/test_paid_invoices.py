@@ -511,13 +511,14 @@ def test_two_clerks_at_once_do_not_both_pass_unasked(stored_desk, monkeypatch, r
     client = connect(stored_desk)
     units = ("Dinas Kesehatan", "Dinas Pendidikan")  # their numbers share no lock
     official = {"nama": "Nama PPK", "nip": "000000000000000177", "pangkat": "Penata (III/c)", "jabatan": "Kepala"}
+    buyer = official | {"nama": "Nama Pejabat Pengadaan", "nip": "000000000000000188"}
     posts = []
     for unit, name in zip(units, ("Toko Contoh", "TOKO CONTOH"), strict=True):
         values = {"paket.perangkat_daerah": unit, "paket.nama": f"Tinta {unit}", "penyedia[1].nama": name}
         if route == "purchase":
             screen = fill_purchase(client, values)
             blanks = screen.tree.xpath("//main//*[@class='kurang']/@name")
-            screen.fill({place: official[place.rpartition(".")[2]] for place in blanks})
+            screen.fill({place: (official if ".ppk." in place else buyer)[place.split(".")[-1]] for place in blanks})
             posts.append(("/belanja", screen.fields | {"aksi": "terbit"}))
         else:
             package = buy(stored_desk, unit, values | {CITED: "F-19", "pejabat.ppk": official}, issue=False)

@@ -258,10 +258,10 @@ def test_an_exempt_kind_adds_nothing_to_its_items(kind, level):
 # ======== deliveries in parts
 
 
-@pytest.mark.parametrize("day", ["2026-11-17", "2026-11-24"])
-def test_the_rest_of_an_order_gets_its_own_handover_and_receipt(desk, day):
+@pytest.mark.parametrize(("ordered", "day"), [("2026-11-17", "2026-11-17"), ("2026-11-10", "2026-11-24")])
+def test_the_rest_of_an_order_gets_its_own_handover_and_receipt(desk, ordered, day):
     part = {"isian.bast-pembelian.rincian[1].volume": "9000 unit", "isian.kuitansi.jumlah_pembayaran": 9_990_000}
-    story = Story(desk, purchase(f"Belanja Map {day}", [("Map", 10_000, 1_110)], part))
+    story = Story(desk, purchase(f"Belanja Map {day}", [("Map", 10_000, 1_110)], part, day=ordered))
     story.issue_purchase()
     assert {"bast-pembelian.2", "kuitansi.2"} <= {one.id for one in desk.drafts.list_addable(story.id)}
     desk.drafts.add(story.id, WHO, "kuitansi.2")
