@@ -148,7 +148,7 @@ def test_an_award_is_refused_for_the_failure_minutes_that_still_stand(office):
     awarded = with_values(TENDER, {"kasus": failed["kasus"]})
     prepared = office.prepare(awarded, issued=list_records([minutes], "today"), numbers=numbers)
     problems = refuse(lambda: prepared.render(CASES["awarded"][1], final=True))
-    (problem,) = [problem for problem in problems if problem.kode == "bertentangan-dengan-yang-terbit"]
+    (problem,) = [problem for problem in problems if problem.kode == "keputusan-berbalik"]
     assert minutes.nomor in problem.message
 
 

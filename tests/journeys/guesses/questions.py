@@ -210,7 +210,7 @@ QUESTIONS = {
         CHANGED,
         "nilai kontrak",
         99_900_000,
-        {"isian.adendum-kontrak.nilai_baru": 99_900_000},
+        {"isian.adendum-kontrak.nilai_baru": 99_900_000, "alasan.adendum-belum-selaras": "Potongan; barangnya tetap"},
         "adendum-kontrak",
     ),
     "account as a sentence": Question(
