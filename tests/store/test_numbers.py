@@ -314,11 +314,12 @@ def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: 
 @quick_on("sqlite")
 def test_a_typed_number_stays_when_it_is_changed_or_left_out(store: Store, finally_rendered: Render) -> None:
     """The paper has left with it."""
-    numbered = [typed("paket-1", f"027/{number}/BAPP/PBJ/IV/2020") for number in (7, 3)]
-    for case in (*numbered, unnumbered("tender", "paket-1")):
+    for case in (typed("paket-1", "027/7/BAPP/PBJ/IV/2020"), unnumbered("tender", "paket-1")):
         with store.numbering() as numbers:
             papers = finally_rendered(case, numbers)
         assert "027/7/BAPP/PBJ/IV/2020" in text_of_paper(papers, "bapp")
+    with pytest.raises(InputError, match="027/7/BAPP/PBJ/IV/2020 sudah terbit"), store.numbering() as numbers:
+        finally_rendered(typed("paket-1", "027/3/BAPP/PBJ/IV/2020"), numbers)
     assert take(store, letter("b", office=OURS)) == ["8"]
 
 
