@@ -69,11 +69,10 @@ def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(o
             preview = desk.paper_sets.preview(1, [paper.id])
             if preview.blanks or preview.awaited:
                 continue
-            asked = [doubt.text for doubt in (*preview.stops, *preview.questions)]
+            assert [doubt.text for doubt in (*preview.stops, *preview.questions)] == [], paper.id
+            issued = desk.issue(1, WHO, paper.id)
             if (sample, paper.id) == (AMENDED_DRAFT, "kontrak"):
-                assert asked.pop().startswith("Dokumen pemilihan diubah dengan adendum yang disetujui")
-            assert not asked, paper.id
-            desk.issue(1, WHO, paper.id)
+                assert "Dokumen pemilihan diubah dengan adendum yang disetujui" in issued.catatan
         if not package.questions:
             break
         question = package.questions[0]
