@@ -13,6 +13,7 @@ def load_stated_tender(values=None):
     """Return the whole package, with what its final papers may not guess."""
     stated = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 4, 5)}
     stated |= {f"penyedia[{number}].pkp": True for number in (1, 2)}
+    stated["isian.belanja.jenis"] = "pekerjaan konstruksi"
     return load_tender(stated | (values or {}))
 
 

@@ -255,6 +255,8 @@ def test_a_typed_account_is_questioned_once_after_the_winner_changed(desk, chang
     later = names.index("pengumuman-pemenang") + 1
     desk.paper_sets.issue(1, WHO, names[:later])
     correct_award(desk, change)
+    reason = "Pekerjaannya memerlukan instalasi pencampur aspal"
+    desk.fill(1, WHO, {"alasan.paket-usaha-kecil-untuk-non-kecil": reason, "isian.ba-pembayaran.tanggal": "2026-10-08"})
     first = [*names[later : names.index("kontrak") + 1], "ba-uang-muka"]
     papers = issue_asked(desk, 1, first, NEW_WINNER) if is_asked else desk.paper_sets.issue(1, WHO, first)
     papers += desk.paper_sets.issue(1, WHO, [name for name in names[later:] if name not in first])

@@ -92,7 +92,7 @@ def test_work_that_passes_the_year_is_paid_in_both(desk):
     works.add("adendum-kontrak", "2024-12-27", sebab="pemberian kesempatan", selesai_baru="2025-02-14")
     works.hand_over("2025-01-16")
     works.add("perhitungan-denda", "2025-01-17")
-    payment = works.pay("2025-03-10")
+    payment = works.pay("2025-03-10", tahun_beban=2025)
     assert (payment.gross, payment.fine) == (133_200_000, 16_000_000)
 
 

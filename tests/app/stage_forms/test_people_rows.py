@@ -49,6 +49,6 @@ def test_a_correction_begins_from_its_task(desk, client):
     assert {one.naskah for one in correction.papers} <= set(
         screen.page.xpath("//input[@name='naskah'][@checked]/@value")
     )
-    screen = screen.send()
+    screen = screen.send(reason="Salah ketik nama; penyedianya sama")
     assert screen.has("terbit"), screen.text
     assert desk.package(1).corrections == ()

@@ -57,7 +57,7 @@ def test_a_repeated_small_purchase_needs_no_further_answer(desk, client):
     Screen(client).fill(FIRST | paper).issue()
     recalled = {ACCOUNT, "penyedia[1].pkp", "penyedia[1].npwp"}
     typed = {name: text for name, text in FIRST.items() if name not in recalled}
-    more = paper | row("Kertas HVS", "40 rim", "55.500")
+    more = paper | row("Kertas HVS", "60 rim", "55.500")
     number = Screen(client).fill(typed | more | {"paket.nama": "Alat tulis lagi"}).issue()
     assert len(desk.list_issued(number)) == 3
 

@@ -170,8 +170,10 @@ def build_fence(begin):
 
 
 @plain_in_trials
-def test_advance_and_retention_add_up_after_a_correction(begin, desk):
-    package = build_fence(partial(begin.func, evolve(desk, now=lambda: datetime(2027, 3, 8, tzinfo=UTC))))
+def test_advance_and_retention_add_up_after_a_correction(begin, desk, monkeypatch):
+    now = datetime(2027, 3, 8, tzinfo=UTC)
+    monkeypatch.setattr(type(desk.office()), "now", lambda _office: now)  # a plain case has no desk's clock
+    package = build_fence(partial(begin.func, evolve(desk, now=lambda: now)))
     package.fill({"isian.ba-pembayaran[1].kemajuan": 25})
     assert package.pending == ["ba-pembayaran"]
     package.correct("ba-pembayaran")
