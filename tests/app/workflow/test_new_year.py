@@ -105,6 +105,7 @@ def test_an_office_goes_from_december_into_july(tmp_path):
 
     clock.day = "2027-01-14"
     desk.settings.change({"pajak_ditinjau": 2027})
+    desk.fill(tender.id, WHO, {"isian.belanja.jenis": "barang biasa"})
     signed, _ = desk.paper_sets.issue(tender.id, WHO, ["kontrak", "spp"])
     assert signed.tanggal == date(2027, 1, 4)
     assert "4 Januari 2027 sampai dengan 3 April 2027" in " ".join(whole_text(signed.content).split())
