@@ -13,7 +13,6 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import find_paper
-from pbj_rules.office.binding.differences import PendingCorrection
 from pbj_rules.office.issuing.case_warnings import list_case_warnings
 from pbj_rules.office.issuing.conflicts import describe_overruled
 from pbj_rules.office.issuing.doubts import FOLLOWS_ISSUED, Candidate, Doubt, Subject
@@ -64,15 +63,9 @@ def find_changed_cases(subject: Subject) -> Iterator[Doubt]:
     for paper in () if subject.is_draft else subject.papers:
         pending = subject.binding.pending.get(paper.key)
         is_told = any(warning.kode in (CASE_CHANGED, REVERSED) for warning in paper.warnings)
-        if pending is not None and paper not in new and not is_told and not _only_omits_numbers(pending):
+        if pending is not None and paper not in new and not is_told:
             text = pending.warning.removesuffix(".")
             yield Doubt(CASE_CHANGED, text, (paper.name,), places=(paper.key.place,), remedy=_advise_fetching(subject))
-
-
-def _only_omits_numbers(pending: PendingCorrection) -> bool:
-    """A case that no longer types a number leaves it to the register, which is no disagreement."""
-    omitted = [place.endswith("].nomor") and change.now is None for place, change in pending.differences.items()]
-    return pending.overruled is None and all(omitted)
 
 
 def _advise_fetching(subject: Subject) -> str:
