@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from itertools import product
 from typing import Any, Final, NamedTuple
@@ -152,6 +152,12 @@ def find_pattern(profile: Profile, paper: str, unit: str) -> str:
     """Return the pattern that numbers a paper under the letterhead of the office or a unit."""
     owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
     return _choose_pattern(profile, paper, owner)
+
+
+def bears_alias(profile: Profile, papers: Iterable[str], unit: str, alias: str) -> bool:
+    """Return whether the number of any of these papers of a unit would print one of the unit's aliases."""
+    mark = _mark_unit([alias])
+    return any(mark in re.split(r"[/.]", piece) for paper in papers for piece in _pieces(profile, paper, unit))
 
 
 def _choose_pattern(profile: Profile, paper: str, owner: Unit | None) -> str:

@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.declared import BIDDERS, EVERY, Entry
 from pbj_rules.documents.guards.case_values import add_officials
 from pbj_rules.documents.guards.declared_values import Declarations, DeclaredList, DeclaredValue, Slip, StatedValues
 from pbj_rules.documents.guards.guarding import list_plain_slips
+from pbj_rules.documents.papers.numbering import bears_alias
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import Problem
@@ -89,7 +90,7 @@ def _collect_values(profile: Profile) -> StatedValues:
 
 
 def _collect_settings(
-    profile: Profile, units: Iterable[str], kinds: Container[Any] | None = None, papers: Container[str] | None = None
+    profile: Profile, units: Iterable[str], kinds: Container[Any] | None = None, papers: Collection[str] | None = None
 ) -> StatedValues:
     """Return the values of the office and of some units. ``kinds`` of package and ``papers``: None for all."""
     stated = StatedValues()
@@ -103,7 +104,10 @@ def _collect_settings(
     wordings = {"lazim": profile.lazim}
     for name in units:
         unit, place = profile.perangkat_daerah[name], f"perangkat_daerah.{name}"
-        texts[place] = {"nama": unit.nama, "alias": unit.alias, "kop": asdict(unit.kop)}
+        texts[place] = {"nama": unit.nama, "kop": asdict(unit.kop)}
+        for position, alias in enumerate(unit.alias, 1):
+            if papers is None or bears_alias(profile, papers, name, alias):
+                _add_text(stated, f"{place}.alias[{position}]", alias)
         wordings[f"{place}.lazim"] = unit.lazim
     for part, values in texts.items():
         for place, text in values_at_places(values, part):

@@ -93,6 +93,7 @@ def test_a_slip_in_the_profile_is_told_by_its_check_and_to_the_signer(tmp_path, 
 
 
 def test_a_slip_that_the_case_does_not_use_is_left_to_the_check_of_the_profile(tmp_path):
-    office = open_office(tmp_path, {"nomor.kode.kuitansi": "None", "lazim.konsultansi.bapp.tempat": "None"})
-    assert len(list_profile_doubts(office.profile)) == 2
+    unused = {"nomor.kode.kuitansi": "None", "lazim.konsultansi.bapp.tempat": "None"}
+    office = open_office(tmp_path, unused | {"perangkat_daerah[1].alias": ["DPU", "None"]})  # numbers bear the first
+    assert len(list_profile_doubts(office.profile)) == 3
     assert list_added({}, office) == []
