@@ -30,24 +30,21 @@ def story(tmp_path_factory):
         yield Story(Desk(lambda: office, lambda: datetime(2027, 4, 1, tzinfo=UTC)), case)
 
 
-def issue(story, name, *others):
-    """Return a paper's file, and the doubts of this module that its signer had to answer first.
-
-    ``others``: the other kinds of question that it may ask.
-    """
+def issue(story, name):
+    """Return a paper's file, and the doubts of this module that its signer had to answer first."""
     story.save()
     asked = set()
     try:
         paper = story.desk.issue(story.id, WHO, name)
     except InputError as error:
         asked = set(map(name_cause, error.problems))
-        (paper,) = issue_confirming(story.desk, story.id, [name], DOUBT, UNPAID, *others)
+        (paper,) = issue_confirming(story.desk, story.id, [name], DOUBT, UNPAID)
     doubts = []
     for warning in paper.peringatan:
         is_own_finding = warning.pemeriksaan == DOUBT and warning.tempat[0].startswith(f"isian.{paper.id}")
         if is_own_finding or warning.kode == UNPAID:
             doubts.append(warning.pemeriksaan or warning.kode)
-    assert asked - set(others) == set(doubts)
+    assert asked == set(doubts)
     return paper.content, doubts
 
 
@@ -169,9 +166,10 @@ def test_the_final_handover_asks_what_is_left_to_return(story, state, returned, 
     story.pay("2026-09-04")
     story.record("surat-jaminan", "2026-11-02", jenis="pemeliharaan", **state)
     handover = story.add("bast-akhir", "2027-03-02", nilai_dikembalikan=returned)
-    content, found = issue(story, handover, *(["satu-fakta-dua-nilai"] if state is DISOWNED else []))
+    content, found = issue(story, handover)
     amount = whole_text(content).partition("jaminan pemeliharaan kepada Penyedia sebesar ")[2].partition(",")[0]
     assert (amount, found) == (printed, doubts)
+    assert "membayarkan retensi" not in whole_text(content)
     assert ("telah melaksanakan kewajibannya" in whole_text(content)) is (returned not in (0, 2_000_000))
 
 
