@@ -25,6 +25,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
+from pbj_rules.office.issuing.refusal import end_sentence
 from pbj_rules.values.capitals import kapital_awal
 from pbj_rules.values.formatting import FILTERS, tanggal_panjang
 
@@ -81,6 +82,7 @@ _PAGES.globals |= {
 }
 _PAGES.filters |= FILTERS | {
     "kalimat": kapital_awal,
+    "bertitik": end_sentence,
     "lugas": _say_plainly,
     "temuan": _say_finding,
     "pasal": _cite_article,

@@ -13,7 +13,7 @@ from attrs import evolve
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.reasons import name_question
-from pbj_rules.engine.result import EVERY_PAPER, Pemeriksaan
+from pbj_rules.engine.result import EVERY_PAPER, UNCERTAIN_TEMPLATE, Pemeriksaan
 from pbj_rules.inputs.paper_keys import find_paper, parse_place
 from pbj_rules.inputs.places import values_at_places
 
@@ -56,6 +56,8 @@ def name_slipped_day(place: str, day: date) -> str:
 def _identify_problem(finding: Pemeriksaan, slipped_days: Mapping[str, date], entered: Case) -> tuple[str, str]:
     if finding.tingkat != "periksa":
         return finding.id, finding.pesan
+    if finding.id == UNCERTAIN_TEMPLATE:  # one look at the paper answers all doubts about its template
+        return finding.id, finding.tempat[0]
     if finding.slip:
         return _SLIP, finding.slip
     # The dates that nobody typed follow a mistyped one, and so does what is odd about them.

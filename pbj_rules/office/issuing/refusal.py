@@ -36,7 +36,7 @@ def list_problems(doubts: Sequence[Doubt]) -> list[Problem]:
 
 def list_questions(doubts: Sequence[Doubt]) -> list[Doubt]:
     """Return one doubt for each question that is open, with the words and papers of all that ask it."""
-    stopped = {key for doubt in doubts if doubt.level is Level.STOP for key in (doubt.key, doubt.covers)}
+    stopped = {key for doubt in doubts if doubt.level is Level.STOP for key in (doubt.key, *doubt.covers)}
     guessed = {doubt.places[0] for doubt in doubts if doubt.level is Level.STOP and doubt.kind == UNCHOSEN}
     by_key: dict[str, list[Doubt]] = defaultdict(list)
     for doubt in doubts:

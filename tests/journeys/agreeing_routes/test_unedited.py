@@ -147,8 +147,8 @@ def test_an_award_is_refused_for_the_failure_minutes_that_still_stand(office):
     (minutes,) = office.prepare(failed, issued=(), numbers=numbers).render([FAILURE], final=True)
     awarded = with_values(TENDER, {"kasus": failed["kasus"]})
     prepared = office.prepare(awarded, issued=list_records([minutes], "today"), numbers=numbers)
-    problems = refuse(lambda: prepared.render(CASES["awarded"][1], final=True))
-    (problem,) = [problem for problem in problems if problem.kode == "keputusan-berbalik"]
+    (problem,) = refuse(lambda: prepared.render(CASES["awarded"][1], final=True))
+    assert problem.kode == "keputusan-berbalik"
     assert minutes.nomor in problem.message
 
 

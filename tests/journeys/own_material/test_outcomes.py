@@ -101,6 +101,9 @@ def test_other_tags_do_not_count_as_reading_the_decision(tmp_path, tag):
 def test_other_decisions_only_ask(tmp_path):
     office = open_office(tmp_path, ACCOUNT, "Akun {{ user_id }} berlaku 30 hari.")
     case = with_values(AUDIT, {"fakta.masa_audit_selesai": "2020-12-01"})
+    (question,) = refuse(lambda: issue(office, case, ACCOUNT))
+    assert "`masa-audit`" in question.message
+    assert "`aktivasi-akun`" in question.message
     assert "semua hasil" in read_questions(office, case, ACCOUNT)
 
 

@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
-from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.issuing.doubts import BACKDATED, CONTRADICTS_ISSUED, Candidate, Doubt, Subject
-from pbj_rules.office.issuing.finders.corrections import find_reversed_papers
 from pbj_rules.values.formatting import tanggal_panjang
 
 
@@ -23,7 +21,7 @@ def find_ended_cases(subject: Subject) -> Iterator[Doubt]:
         papers = [paper for paper in papers if paper.key not in subject.binding.in_force]
         for key, day, name in _list_endings(subject, source) if papers else ():
             later = tuple(paper.name for paper in papers if not _precedes(subject, paper, key, day))
-            if later and not _is_reversed(subject, name):
+            if later:
                 text = f"Naskah ini bertentangan dengan {name}, yang mengakhiri pemilihan ini. {advice}"
                 yield Doubt(CONTRADICTS_ISSUED, text, later, places=(key.place,))
 
@@ -47,12 +45,6 @@ def find_early_repeats(subject: Subject) -> Iterator[Doubt]:
             key = name_question(BACKDATED, ending.number, paper.day)
             places = (f"{paper.key.place}.tanggal",)
             yield Doubt(BACKDATED, text, (paper.name,), day=paper.day.isoformat(), places=places, key=key)
-
-
-def _is_reversed(subject: Subject, name: str) -> bool:
-    """Return whether another stop already says that an ending's decision has fallen otherwise since."""
-    stops = (doubt for doubt in find_reversed_papers(subject) if doubt.level is Level.STOP)
-    return any(name in doubt.text for doubt in stops)
 
 
 def _list_endings(subject: Subject, source: str) -> Iterator[tuple[PaperKey, date | None, str]]:

@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.engine.sanctions.revocations import cites_decree
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
@@ -67,10 +68,11 @@ def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level
     if is_open and subject.is_secret(finding):  # its key would give the value away
         return evolve(doubt, level=Level.STOP, remedy="minta pejabat yang dapat melihat nilai itu menyelesaikannya")
     view = subject.get_view(paper)
-    covers = "".join(starmap(name_slipped_day, list_slipped_days([finding], view.entered).items()))
-    if covers and level is Level.ASK:  # also where a later paper's error tells the slip, only the date is asked here
-        answer = finding.alasan or view.entered.find_reason(covers) or ""
-        return evolve(doubt, key=covers, answer=answer, takes_tick=True)
+    slip = "".join(starmap(name_slipped_day, list_slipped_days([finding], view.entered).items()))
+    if slip and level is Level.ASK:  # also where a later paper's error tells the slip, only the date is asked here
+        answer = finding.alasan or view.entered.find_reason(slip) or ""
+        return evolve(doubt, key=slip, answer=answer, takes_tick=True)
+    covers = (slip, _name_blocked_step(subject, finding))
     is_error = any(other.tingkat == "salah" and other.question == finding.question for other in view.findings)
     takes_tick = not is_error and (bool(finding.slip) or terms.takes_tick(finding.id))
     return evolve(doubt, key=finding.question, covers=covers, answer=finding.alasan or "", takes_tick=takes_tick)
@@ -93,16 +95,14 @@ def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
             continue
         produced = [paper for paper in subject.new if paper.key in productions]
         later = [paper.name for paper in produced if _follows(productions[paper.key], blocked, fields)]
-        if later and not _stops_any(subject, finding):  # else the refusal names it already
+        if later:
             text = f"Naskah sebelumnya, {blocked.title}, masih tertahan: {subject.quote(finding)}"
             warning = f"{text}. Minta penanda tangannya membereskan itu sebelum Anda menandatangani naskah ini"
-            yield Doubt(BLOCKED_STEP, text, tuple(later), warning=warning)
+            yield Doubt(BLOCKED_STEP, text, tuple(later), warning=warning, key=_name_blocked_step(subject, finding))
 
 
-def _stops_any(subject: Subject, error: Pemeriksaan) -> bool:
-    terms = subject.templates.definitions.findings
-    weighed = (pair for paper in subject.new for pair in weigh_findings(subject.get_view(paper), paper, terms))
-    return any(finding.question == error.question and level is Level.STOP for finding, level in weighed)
+def _name_blocked_step(subject: Subject, error: Pemeriksaan) -> str:
+    return name_question(BLOCKED_STEP, subject.quote(error))
 
 
 def _find_blocked_paper(finding: Pemeriksaan) -> PaperKey | None:

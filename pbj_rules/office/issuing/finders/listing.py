@@ -6,7 +6,7 @@ To add one, write a finder that only reads its `Subject`, list it in `FINDERS`, 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
 from attrs import evolve
@@ -78,4 +78,18 @@ def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
             names_by_doubt[shared] = names_by_doubt.get(shared, ()) + doubt.papers
     terms, case = subject.templates.definitions.findings, subject.binding.prepared.typed
     doubts = (evolve(doubt, papers=tuple(dict.fromkeys(names))) for doubt, names in names_by_doubt.items())
-    return tuple(weigh_doubt(doubt, terms, case) for doubt in doubts)
+    weighed = [weigh_doubt(doubt, terms, case) for doubt in doubts]
+    return tuple(_drop_covered(weighed, terms.covered))
+
+
+def _drop_covered(doubts: Sequence[Doubt], covered: Mapping[str, Sequence[str]]) -> Iterator[Doubt]:
+    """Yield each doubt for those of its papers on which no doubt that covers its kind is as grave."""
+    causes = [doubt for doubt in doubts if doubt.kind in covered]
+    for doubt in doubts:
+        told: set[str] = set()
+        for cause in causes:
+            if doubt.kind in covered[cause.kind] and cause.level >= doubt.level:
+                told.update(cause.papers)
+        papers = tuple(name for name in doubt.papers if name not in told)
+        if papers or not doubt.papers:
+            yield evolve(doubt, papers=papers)

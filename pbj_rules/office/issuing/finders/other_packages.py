@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.office.issuing.doubts import (
     OVERDRAFT,
@@ -13,7 +12,6 @@ from pbj_rules.office.issuing.doubts import (
     Doubt,
     Subject,
 )
-from pbj_rules.office.issuing.finders.invoices import find_paid_invoices
 
 
 def find_overdraft(subject: Subject) -> Iterator[Doubt]:
@@ -46,8 +44,7 @@ def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
         same_day = queries.list_between(paper.day, paper.day)
         text = describe_split(subject.get_view(paper), paper.key, package_id, same_day)
         if text:
-            is_repeat = any(paper.name in doubt.papers for doubt in find_paid_invoices(subject))  # which asks already
-            yield Doubt(SPLIT, text, (paper.name,), level=Level.NOTE if is_repeat else Level.ASK)
+            yield Doubt(SPLIT, text, (paper.name,))
 
 
 def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
