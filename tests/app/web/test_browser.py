@@ -156,13 +156,13 @@ def fill_in(screen: Page) -> None:
 
 
 def choose_beside_paper(screen: Page) -> None:
-    """Takes the last option of each list that the side column demands, such as whether the catalogue has the goods."""
+    """Takes the first option of each list that the side column demands, such as whether the catalogue has the goods."""
     demanded = screen.locator("#utama select:invalid")
     if not demanded.count():
         return
     while demanded.count():
         go_to(screen, demanded.first)
-        screen.keyboard.press("End")
+        screen.keyboard.press("ArrowDown")
     press(screen, screen.locator("#utama").get_by_role("button", name="Simpan"))
 
 

@@ -230,6 +230,12 @@ def test_the_ppn_of_an_invoice_is_compared_and_can_be_taken():
     assert (payment.ppn, payment.pph) == (110_000, 200_000)
 
 
+@pytest.mark.parametrize(("kind", "asks"), [("makanan dari restoran atau warung", False), ("barang biasa", True)])
+def test_snacks_and_water_are_one_kind_if_a_restaurant_sells_them(kind, asks):
+    case = receipt("Kudapan rapat", [("Kudapan", 75, 20_000), ("Air mineral", 25, 45_000)], {KIND: kind})
+    assert bool(read_finding(case, "belanja-berlainan-jenis")) is asks
+
+
 def test_rows_of_different_kinds_ask_for_separate_receipts():
     name = "Belanja Kegiatan Sosialisasi Stunting"
     stationery = ("Map dan alat tulis peserta", 100, 33_300)

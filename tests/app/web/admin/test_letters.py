@@ -13,6 +13,7 @@ from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.errors import InputError
 from pbj_rules.office.layout import list_sources
+from tests.app.questions import issue_asked
 from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
 from tests.app.web.admin.letters import LETTER, PLAN, create_letter, field, read_lines, runs
 from tests.support.answering import plan_answers, refuse
@@ -90,7 +91,7 @@ def test_a_letter_is_issued_in_a_package_under_earlier_rules(desk, program):
     desk.accounts.separate_duties(WHO)
     with pytest.raises(NotAllowedError):
         desk.as_account("pokja").issue(1, WHO, "nd")
-    paper = desk.as_account("ppk").issue(1, WHO, "nd")
+    (paper,) = issue_asked(desk.as_account("ppk"), 1, ["nd"], "templat-kantor-belum-tentu-benar", who=WHO)
     expected = {*PRINTED.values(), "TA 2020", f"Nomor: {paper.nomor}, 6 Juli 2020", f"Kode verifikasi {paper.kode}"}
     assert expected - set(read_lines(paper.content)) == set()
     assert "/ND/" in paper.nomor

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
+from tests.app.questions import issue_asked
 from tests.app.records.paper_review.steps import read
 from tests.app.records.paper_review.wordings import LETTER, UNTIL, load_late_spk
 from tests.app.web.clerk import TICK
@@ -42,7 +43,7 @@ def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(chromium, tm
     with serving(tmp_path) as address:
         desk = Desk.open(tmp_path / "kantor")
         names = list(desk.begin(load_late_spk(), "Budi").produced)
-        desk.paper_sets.issue(2, "Budi", names[: names.index("spk")])
+        issue_asked(desk, 2, names[: names.index("spk")], "tanggal", who="Budi")  # the server's clock is earlier
         staff, lawyer = (chromium.new_page(base_url=address.partition("?")[0]) for _ in range(2))
         desk.accounts.add("admin", "Admin", PASSWORD, ["administrator"])
         for name, role, page in (("sari", "hukum", lawyer), ("budi", "ppk", staff)):
@@ -90,7 +91,7 @@ def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(chromium, tm
         issue_checked(staff)
         assert NEW_END in read(desk, "spk", 2)
         delivered = names[names.index("spk") + 1 : names.index("bast") + 1]
-        desk.as_account("budi").paper_sets.issue(2, "Budi", delivered)
+        issue_asked(desk.as_account("budi"), 2, delivered, "tanggal", who="Budi")
 
         open_check_page(staff, LETTER)
         expect(staff.locator("main")).to_contain_text(f"sampai dengan {NEW_END}")
