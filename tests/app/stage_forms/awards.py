@@ -1,5 +1,6 @@
 """A tender's issued award, and what changes its bidders' results."""
 
+from pbj_rules import with_values
 from tests.app.questions import CHANGED, NEW_WINNER, RENAMED, issue_confirming
 from tests.documents.fields.bidders.tender import load_award, load_tender
 
@@ -14,7 +15,7 @@ def load_stated_tender(values=None):
     stated = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 4, 5)}
     stated |= {f"penyedia[{number}].pkp": True for number in (1, 2)}
     stated["isian.belanja.jenis"] = "pekerjaan konstruksi"
-    return load_tender(stated | (values or {}))
+    return with_values(load_tender(stated), values or {})
 
 
 def issue_award(desk):

@@ -26,7 +26,7 @@ ASKING = [
 ]
 STOPPING = [
     ("penyedia[1].nama", "None"),
-    ("penyedia[2].penawaran.memenuhi", None),
+    ("penyedia[2].penawaran", {"tanggal": "2026-03-12", "harga": 96_500_000_000}),  # neither a result nor a rank
     ("pejabat.pokja", [CHAIR, MEMBER, MEMBER]),
     ("penyedia[2].wakil.nama", "Lina Contoh"),
 ]

@@ -96,6 +96,7 @@ def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(chromium, tm
         open_check_page(staff, LETTER)
         expect(staff.locator("main")).to_contain_text(f"sampai dengan {NEW_END}")
         inspect(staff, tmp_path / "denda")
+        staff.get_by_label("kontrak ini diubah").fill("Dendanya sudah dihitung sampai serah terima.")
         issue_checked(staff)
         assert desk.verify(desk.download(2, LETTER)).catatan_kantor == "terbit"
         assert "ketentuan Denda Keterlambatan" in read(desk, LETTER, 2)
