@@ -153,6 +153,11 @@ def copy_for_snacks(page, tmp_path, original, today):
     order = page.locator("#lembar").inner_text()
     assert ("2.625.000" in order, "Kertas" in order) == (True, False)
     assert tanggal_panjang(today) in order
+    expect(page.locator(".pertanyaan")).to_contain_text("tertulis barang biasa")  # the stationery's kind was copied
+    copier.follow(page.get_by_role("link", name="Lihat Jenis belanja"))
+    copier.enter(page.locator(f'[name="{KIND}"]'), KIND, values[KIND])
+    copier.follow(page.get_by_role("button", name="Simpan", exact=True))
+    copier.open(SET[0])
     copier.issue_paper()
     copier.open(SET[1])
     copier.fill_paper()
