@@ -392,7 +392,8 @@ def test_a_case_is_written_as_one_zip_whose_page_leads_to_its_papers(
     assert {f"kuorum-kurang.zip/{file.name}" for file in opened.glob("*.docx")} == set(listed)
     links = set(re.findall('href="([^"#]+)"', (opened / "indeks.html").read_text(encoding="utf-8")))
     assert links == {file.name for file in opened.glob("*.docx")}
-    assert main(["verify", *map(str, opened.glob("*.docx")), "--kasus", str(case_file)]) == 0
+    main(["verify", *map(str, opened.glob("*.docx")), "--kasus", str(case_file), "--json"])
+    assert [json.loads(line)["terbukti"] for line in capsys.readouterr().out.splitlines()] == [True] * len(links)
 
 
 def test_several_cases_are_a_zip_each_and_none_where_one_fails(

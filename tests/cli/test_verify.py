@@ -35,10 +35,10 @@ def changed(paper: Path, tmp_path: Path) -> Path:
     return file
 
 
-def test_papers_as_rendered_are_called_so_and_that_a_code_is_no_signature(paper: Path, capsys: Output) -> None:
-    assert main(["verify", str(paper)]) == 0
+def test_a_seal_alone_shows_that_a_paper_is_intact_and_not_that_it_was_issued(paper: Path, capsys: Output) -> None:
+    assert main(["verify", str(paper)]) == 1
     shown = " ".join(capsys.readouterr().out.split())
-    assert f"{paper}: ASLI naskah bapp, kode verifikasi" in shown
+    assert f"{paper}: UTUH, tetapi tidak diketahui pernah terbit naskah bapp, kode verifikasi" in shown
     assert "setiap bita dari setiap bagian berkas" in shown
     assert "bukan tanda tangan" in shown
     assert "--kasus KASUS" in shown
@@ -46,8 +46,8 @@ def test_papers_as_rendered_are_called_so_and_that_a_code_is_no_signature(paper:
 
 def test_one_changed_paper_among_many_is_found(folder: Path, changed: Path, capsys: Output) -> None:
     papers = sorted(map(str, folder.glob("*.docx")))
-    assert main(["verify", *papers]) == 0
-    assert capsys.readouterr().out.count(": ASLI\n") == len(papers)
+    assert main(["verify", *papers]) == 1
+    assert capsys.readouterr().out.count(": UTUH") == len(papers)
     assert main(["verify", *papers, str(changed)]) == 1
     shown = capsys.readouterr().out
     assert f"{changed}: BERUBAH" in shown
@@ -55,7 +55,7 @@ def test_one_changed_paper_among_many_is_found(folder: Path, changed: Path, caps
 
 
 def test_the_case_proves_a_paper_and_names_the_words_that_changed(paper: Path, changed: Path, capsys: Output) -> None:
-    assert main(["verify", str(paper), "--kasus", str(CASE)]) == 0
+    assert main(["verify", str(paper), "--kasus", str(CASE)]) == 1  # it is a draft
     shown = capsys.readouterr().out
     assert "terbukti: sama, bita demi bita, dengan hasil render kasus `pengadaan-lengkap-konsultansi`" in shown
     assert "bukan tanda tangan" not in shown
@@ -78,7 +78,7 @@ def test_a_file_that_is_no_paper_does_not_keep_the_others_from_being_judged(
     note.write_text("halo", encoding="utf-8")
     assert main(["verify", str(note), str(paper), str(tmp_path / "tidak-ada.docx")]) == 2
     shown = capsys.readouterr()
-    assert f"{paper}: ASLI" in shown.out
+    assert f"{paper}: UTUH" in shown.out
     assert f"{note}: bukan berkas Word (.docx)" in shown.err
     assert "tidak-ada.docx: tidak dapat dibaca: berkas tidak ada" in shown.err
 
@@ -108,7 +108,7 @@ def test_numbers_are_listed_and_prove_the_papers_that_bear_them(tmp_path: Path, 
     assert "surat-info-akun" in table
     assert "23456789" in table
     letter = str(next(out.glob("*surat-info-akun.docx")))
-    assert main(["verify", letter, "--kasus", str(case)]) == 0
+    assert main(["verify", letter, "--kasus", str(case)]) == 1
     assert "nomor urut 1 dibaca dari naskahnya sendiri" in capsys.readouterr().out
     assert main(["verify", letter, "--kasus", str(case), "--register", str(register)]) == 0
     assert "nomor urut" not in capsys.readouterr().out

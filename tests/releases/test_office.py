@@ -12,7 +12,7 @@ from attrs import evolve
 from docx import Document
 
 from pbj_rules import Result
-from pbj_rules.cli.main import main
+from pbj_rules.documents import verify_paper
 from tests.app.web.pages import words_of
 from tests.releases.office import LOGIN, PASSWORD, list_history, open_office
 
@@ -43,13 +43,13 @@ def test_package_keeps_its_values_decisions_and_history(opened, stored):
     assert Result.from_dict(stored["hasil"]).to_dict() == stored["hasil"]
 
 
-def test_issued_papers_keep_their_bytes_and_seals(opened, tmp_path):
-    _, client = opened
+def test_issued_papers_keep_their_bytes_and_seals(opened):
+    desk, client = opened
     for address, digest in EXPECTED["papers"].items():
         content = client.get(address).content
         assert sha256(content).hexdigest() == digest
-        (tmp_path / "naskah.docx").write_bytes(content)
-        assert main(["verify", str(tmp_path / "naskah.docx")]) == 0
+        assert verify_paper(content).putusan == "asli"
+        assert desk.verify(content).terbukti
 
 
 def test_signed_review_and_account_remain(opened):

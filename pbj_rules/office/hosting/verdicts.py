@@ -10,6 +10,7 @@ from attrs import evolve
 from pbj_rules.errors import refuse_argument
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import RegisteredCase
+from pbj_rules.review.approval.cover_sheet import SHEET
 from pbj_rules.review.filing.verifying import Verification, verify_paper
 from pbj_rules.review.verification.by_case import CaseReference, has_unknown_number
 
@@ -17,6 +18,8 @@ _NO_RECORD: Final = (
     "naskah bernomor ini tidak ada dalam rekaman kasusnya; bila baru terbit, "
     "panggil `prepare` lagi dengan `issued` yang memuat `Paper.record`-nya"
 )
+_NO_REGISTER: Final = "tidak ada catatan kantor untuk dibandingkan, jadi naskah ini belum tentu pernah terbit"
+_NOT_RECORDED: Final = "tidak ada dalam rekaman kasusnya, jadi belum terbit"
 
 
 def verify_in_office(
@@ -24,7 +27,7 @@ def verify_in_office(
 ) -> Verification:
     """Compare a file with what an office's store issued, else with ``reference``. Raises InputError."""
     if not office.keeps_numbers:
-        return verify_paper(file, reference)
+        return _explain_unissued(verify_paper(file, reference), _NO_REGISTER)
     from pbj_rules.office.verification import Verifier  # the example office needs no store
 
     return Verifier(office.store).verify_file(file, reference)
@@ -38,9 +41,19 @@ def verify_for_case(case: RegisteredCase, file: str | PathLike[str] | bytes) -> 
         return verify_in_office(case.view.office, file, case.build_numbered_reference())
     from pbj_rules.office.verification import verify_recorded
 
+    recorded = verify_recorded(file, case.records)
+    if recorded is not None:
+        return recorded
     unnumbered = evolve(case.build_reference(), register={})  # a number without a record proves nothing
-    verdict = verify_recorded(file, case.records) or verify_paper(file, unnumbered)
+    verdict = verify_paper(file, unnumbered)
     if not any(map(has_unknown_number, verdict.alasan)):
-        return verdict
+        return _explain_unissued(verdict, _NOT_RECORDED)
     differences = [reason for reason in verdict.alasan if not has_unknown_number(reason)]
     return evolve(verdict, alasan=(_NO_RECORD, *differences))
+
+
+def _explain_unissued(verdict: Verification, reason: str) -> Verification:
+    """Return a verdict that says why a paper is not valid although it is intact."""
+    if verdict.putusan != "asli" or verdict.naskah == SHEET:
+        return verdict
+    return evolve(verdict, alasan=(*verdict.alasan, reason))

@@ -61,8 +61,12 @@ class Verification:
 
     @property
     def is_valid(self) -> bool:
-        """Whether it is genuine, not superseded, and not of a cancelled package."""
-        return self.putusan == "asli" and not self.pengganti and self.catatan_kantor != "dibatalkan"
+        """Whether the office issued this very file, and has neither replaced it nor cancelled its package."""
+        is_numbered_here = self.catatan_kantor == "tidak-tersimpan" and bool(self.terbukti)  # by the first release
+        return self.putusan == "asli" and (self.catatan_kantor == "terbit" or is_numbered_here)
+
+    def __bool__(self) -> bool:
+        return self.is_valid
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as ``pbj-verifikasi/1``, with the keys of the office's record only if it was asked."""
