@@ -10,7 +10,7 @@ from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national,
 from pbj_rules.cli.screen import screen
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.review.filing.bundling import write_papers
+from pbj_rules.review.filing.bundling import replace_papers
 
 __all__ = ["arguments", "run"]
 
@@ -34,7 +34,7 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     if options.sop is not None and options.sop not in regulation.sop:
         raise unknown("SOP", options.sop, regulation.sop)
     files = bpmn_files(regulation, regulation.sop if options.sop is None else [options.sop])
-    write_papers(files, options.out)
+    replace_papers(files, options.out)
     console = screen()
     console.print(f"{len(files)} berkas BPMN di {options.out}:", style="bold", soft_wrap=True)
     for file in files:

@@ -21,7 +21,7 @@ from pbj_rules.engine.regulation.layers import read_layers
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.review.filing.bundling import write_papers
+from pbj_rules.review.filing.bundling import replace_papers
 from pbj_rules.review.filing.keeping import free_name
 
 __all__ = ["arguments", "run"]
@@ -52,7 +52,7 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     papers = [*word, *pdf, *book.others]
     pages = count_pages(pdf[-1].content) if pdf else None  # only the word processor breaks the closing list into pages
     stale = [] if pdf else _old_pdf(word, options.out)
-    write_papers(papers, options.out, stale=stale)
+    replace_papers(papers, options.out, stale=stale)
     tell_kept(word)
     if stale:
         print(f"PDF lama dihapus karena tidak lagi sesuai: {', '.join(stale)}.", file=sys.stderr)

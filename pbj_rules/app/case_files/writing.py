@@ -24,7 +24,7 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import find_soffice
 from pbj_rules.engine.result import Result
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.review.filing.bundling import write_papers
+from pbj_rules.review.filing.bundling import replace_papers
 from pbj_rules.review.filing.leftovers import find_leftovers
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ def write_cases(office: OfficeParts, cases: Sequence[CaseFile], order: Order, te
         results = [report_result(folder, order) for folder in folders]
         files = pack_files([*papers, *pdfs], folders, results, layout)
         replaced = _count_replaced(files, layout)
-        write_papers(files, order.out, when_staged=numbers.keep if numbers else None)
+        replace_papers(files, order.out, when_staged=numbers.keep if numbers else None)
     return Written(results, [*_list_notes(office, papers, files, replaced, layout), *_name_leftovers(folders, order)])
 
 

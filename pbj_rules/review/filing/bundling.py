@@ -21,11 +21,11 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
-from pbj_rules.review.filing.keeping import avoid_original, sealed_page
+from pbj_rules.review.filing.keeping import sealed_page, spare_file
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["INDEX", "bundle", "index_page", "load_page", "stream_bundle", "write_papers"]
+__all__ = ["INDEX", "bundle", "index_page", "load_page", "replace_papers", "stream_bundle", "write_papers"]
 
 INDEX: Final = "indeks.html"
 _KINDS_OF_FILE: Final = {".docx": "Word", ".pdf": "PDF"}
@@ -85,9 +85,9 @@ def write_papers(
     stale: Iterable[str] = (),
     when_staged: Callable[[], object] | None = None,
 ) -> tuple[Path, ...]:
-    """Write all papers, replacing files of the same names, and return their paths. A failure changes nothing.
+    """Write all papers, and return their paths. A failure changes nothing.
 
-    A final paper of the first release is never replaced: the new one is written beside it as ``NAME.baru.docx``.
+    A file that a person has changed is never replaced: the new one is written beside it as ``NAME.baru.docx``.
 
     Args:
         papers: Their names may include a subfolder.
@@ -95,8 +95,20 @@ def write_papers(
         stale: Names of files to remove.
         when_staged: Called just before the files are moved into place.
     """
+    placed = [spare_file(directory, paper) for paper in papers]
+    return replace_papers(placed, directory, stale=stale, when_staged=when_staged)
+
+
+def replace_papers(
+    papers: Sequence[Paper],
+    directory: str | os.PathLike[str],
+    *,
+    stale: Iterable[str] = (),
+    when_staged: Callable[[], object] | None = None,
+) -> tuple[Path, ...]:
+    """Return `write_papers` of papers whose names are settled, so that they replace whatever is there."""
     target = Path(directory)
-    files = tuple(avoid_original(target / paper.name, paper.content) for paper in papers)
+    files = tuple(target / paper.name for paper in papers)
     contents = (paper.content for paper in papers)
     stale_files = (target / name for name in stale)
     write_files(zip(files, contents, strict=True), folder=target, stale=stale_files, when_staged=when_staged)

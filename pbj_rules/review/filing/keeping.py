@@ -11,11 +11,14 @@ from os.path import isfile
 from pathlib import Path, PurePosixPath
 from typing import Final
 
+from attrs import evolve
+
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, is_unreadable, read_whole
 from pbj_rules.runtime.resources import list_files
 
-__all__ = ["BESIDE", "avoid_original", "free_name", "sealed_page"]
+__all__ = ["BESIDE", "free_name", "sealed_page", "spare_file"]
 
 # What the name of a file that another had to make way for ends in, before its kind.
 BESIDE: Final = ".baru"
@@ -34,15 +37,12 @@ def free_name(folder: str | PathLike[str], name: str, *others: str) -> str:
     return str(path)
 
 
-def avoid_original(file: Path, content: bytes) -> Path:
-    """Return the path to write to: another one where ``content`` would replace an old final paper."""
-    if file.suffix != ".docx" or not isfile(file):
-        return file
-    from pbj_rules.review.filing.adoption import read_original
-
-    if (old := _read(file)) == content or read_original(file.name, old) is None:
-        return file
-    return file.with_name(free_name(file.parent, file.name))
+def spare_file(folder: str | PathLike[str], paper: Paper) -> Paper:
+    """Return a paper with a name under which it replaces nobody's work."""
+    file = Path(folder, paper.name)
+    if isfile(file) and _read(file) == paper.content:
+        return paper
+    return evolve(paper, name=free_name(folder, paper.name))
 
 
 def sealed_page(page: bytes) -> bytes:

@@ -7,10 +7,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from attrs import evolve
 
-from pbj_rules import Paper
+from pbj_rules import Office, Paper
 from pbj_rules.documents import write_papers
 from pbj_rules.errors import InputError
+from pbj_rules.review.filing.bundling import replace_papers
+from pbj_rules.runtime.resources import samples_directory
+from tests.documents.tampering import BODY, edited
 
 PAPERS = (
     Paper(0, "bapp", "01-bapp.docx", b"satu", ()),
@@ -33,12 +37,20 @@ def test_a_name_may_begin_with_a_folder(tmp_path: Path) -> None:
     assert tree(tmp_path) == {"kasus-1/01-bapp.docx": b"x"}
 
 
-def test_older_files_of_the_same_names_are_replaced_and_others_kept(tmp_path: Path) -> None:
-    (tmp_path / "01-bapp.docx").write_bytes(b"lama")
+def test_only_a_file_that_nobody_has_changed_is_replaced(tmp_path: Path) -> None:
+    sample = samples_directory() / "mulai" / "audit-30-hari.yaml"
+    (draft,) = Office.open().render(sample, ["surat-info-akun"])
+    (file,) = write_papers([draft], tmp_path)
+    newer = evolve(draft, content=b"baru")
+    assert write_papers([newer], tmp_path) == (file,)
+    assert write_papers([newer], tmp_path) == (file,)  # it is that very content
+
+    changed = edited(draft.content, BODY, "Auditor", "Pemeriksa")
+    file.write_bytes(changed)
     (tmp_path / "catatan.txt").write_bytes(b"milik orang")
-    write_papers(PAPERS, tmp_path)
-    assert tree(tmp_path)["01-bapp.docx"] == b"satu"
-    assert tree(tmp_path)["catatan.txt"] == b"milik orang"
+    (beside,) = write_papers([newer], tmp_path)
+    assert beside.name == f"{file.stem}.baru.docx"
+    assert tree(tmp_path) == {file.name: changed, beside.name: b"baru", "catatan.txt": b"milik orang"}
 
 
 def test_no_papers_still_make_the_folder(tmp_path: Path) -> None:
@@ -63,7 +75,7 @@ def test_a_failure_while_moving_leaves_the_folder_as_it_was(
 
     monkeypatch.setattr(os, "replace", fails)
     with pytest.raises(InputError, match="disk penuh"):
-        write_papers(PAPERS, tmp_path)
+        replace_papers(PAPERS, tmp_path)
     assert tree(tmp_path) == {"02-adendum.docx": b"lama"}
 
 
