@@ -86,7 +86,7 @@ def arguments(command: Parser) -> None:
 
 
 def run(options: argparse.Namespace, office: OfficeParts) -> int:
-    """Returns 0 if any case could be read, else 2. Refused cases have their lines too."""
+    """Returns 0 if every case could be read, else 2. Refused cases have their lines too."""
     target = target_of(Path(options.out))
     defaults, plan_sop = _parse_defaults(options, office), load_plan_rules().sop
     book = _name_workbook(options) if defaults.get("sop") == plan_sop else None
@@ -122,10 +122,19 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     if left := left_beside(target):
         said = "sisa perintah lain yang terhenti; hapus bila tidak akan dilanjutkan"
         print(f"Catatan: {', '.join(left)}: {said}", file=sys.stderr)
-    if counts["kesalahan",] == file.lines:
-        print(_nothing_read(task, f"lihat sebab dan perbaikannya dalam {options.out}"), file=sys.stderr)
-        return 2
-    return 0
+    return _report_refused(counts["kesalahan",], file.lines, task, options.out)
+
+
+def _report_refused(refused: int, total: int, task: Task, out: str) -> int:
+    """Say how many cases were refused, and return the exit status."""
+    if not refused:
+        return 0
+    remedy = f"lihat sebab dan perbaikannya dalam {out}"
+    if refused == total:
+        print(_nothing_read(task, remedy), file=sys.stderr)
+    else:
+        print(f"{angka(refused)} dari {angka(total)} kasus ditolak; {remedy}.", file=sys.stderr)
+    return 2
 
 
 def _name_workbook(options: argparse.Namespace) -> Path:
@@ -148,7 +157,7 @@ def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Pat
         ledger = stack.enter_context(closing(PlanLedger()))
         file = None if book == Path(options.out) else stack.enter_context(Unfinished.opened(target, task.key))
         with Workers.called(options.proses, take, task) as workers:
-            is_any_read = _fill_ledger(task, ledger, file, workers)
+            refused, total = _fill_ledger(task, ledger, file, workers)
         _show_account(task)
         if not ledger.verdicts:
             raise _nothing_read(task, "periksa apakah masukannya berisi paket")
@@ -165,15 +174,13 @@ def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Pat
             print(f"ditulis: {book}")
         else:
             print(explain_missing_extra("buku kerja", "openpyxl", "xlsx"), file=sys.stderr)
-    if not is_any_read:
-        raise _nothing_read(task, f"lihat sebabnya dalam {options.out}")
-    return 0
+    return _report_refused(refused, total, task, options.out)
 
 
-def _fill_ledger(task: Task, ledger: PlanLedger, file: Unfinished | None, workers: Workers) -> bool:
-    """Return whether any row could be read. The sums need every row, so a continued run judges all again."""
+def _fill_ledger(task: Task, ledger: PlanLedger, file: Unfinished | None, workers: Workers) -> tuple[int, int]:
+    """Return how many rows were refused, and of how many. The sums need all, so a continued run judges all again."""
     sent, answered = tee(task.source.pieces())
-    is_any_read = False
+    refused = total = 0
     with _create_progress() as progress:
         bar = progress.add_task("Memeriksa", total=None if progress.disable else task.source.count())
         for written, rows in workers.ordered(partial(judge_rows, with_lines=file is not None), _batches(sent)):
@@ -181,9 +188,10 @@ def _fill_ledger(task: Task, ledger: PlanLedger, file: Unfinished | None, worker
                 file.add(written[file.lines - ledger.verdicts.total() :])
             ledger.add(rows)
             _record_outcomes(task, written, answered)
-            is_any_read = is_any_read or not all(line.startswith(REFUSAL) for line in written)
+            refused += sum(line.startswith(REFUSAL) for line in written)
+            total += len(written)
             progress.advance(bar, len(rows))
-    return is_any_read
+    return refused, total
 
 
 def _create_progress() -> Progress:

@@ -12,6 +12,7 @@ from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.unfinished import Unfinished
 from pbj_rules.cli.main import main
 from pbj_rules.office.model import get_parts
+from tests.support.batches import expect_status
 from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
 OPTIONS = ("--sop", "prakualifikasi", "--tanggal", "3 Februari 2026")
@@ -63,9 +64,10 @@ def batch(tmp_path, capsys, monkeypatch, shipped):
 
     def batch(path, *options, status=0):
         out = tmp_path / "hasil.jsonl"
-        assert main(["batch", str(path), "--out", str(out), "--proses", "1", *options]) == status
-        lines = out.read_text("utf-8").splitlines() if out.exists() else []
-        return list(map(json.loads, lines)), "".join(capsys.readouterr())
+        given = main(["batch", str(path), "--out", str(out), "--proses", "1", *options])
+        lines = list(map(json.loads, out.read_text("utf-8").splitlines())) if out.exists() else []
+        assert given == (status or expect_status(lines))
+        return lines, "".join(capsys.readouterr())
 
     return batch
 

@@ -27,10 +27,10 @@ def check(tmp_path, monkeypatch, shipped):
     monkeypatch.setattr(Office, "open", lambda *_, **__: shipped)
     monkeypatch.chdir(tmp_path)
 
-    def check(text, out="hasil.xlsx", day="2026-02-03", name="rup.csv", status=0):
+    def check(text, out="hasil.xlsx", day="2026-02-03", name="rup.csv", status=0, has_refused_row=False):
         if text is not None:
             (tmp_path / name).write_text(text, "utf-8")
-        assert main(["batch", name, *OPTIONS, "--tanggal", day, "--out", out]) == status
+        assert main(["batch", name, *OPTIONS, "--tanggal", day, "--out", out]) == (2 if has_refused_row else status)
         return None if status else load_workbook(out.replace(".jsonl", "-rencana.xlsx"))
 
     return check
@@ -91,13 +91,13 @@ def test_splitting_is_asked_only_above_the_limit(check, rows, asked):
 
 
 def test_unreadable_row_is_listed(check):
-    book = check(table("1,Kursi,900000000,", "2,Meja,banyak,"))
+    book = check(table("1,Kursi,900000000,", "2,Meja,banyak,"), has_refused_row=True)
     assert "banyak" in book["Belum dapat dinilai"]["J2"].value
 
 
 def test_case_files_are_judged_too_and_text_stays_text(check):
     case = {"kasus": "a", "paket": {"nama": "=1+1", "jenis": "barang", "metode": "seleksi", "pagu": 5}}
-    cell = check(json.dumps(case) + "\n{\n", name="rup.jsonl")["Tidak sesuai"]["D2"]
+    cell = check(json.dumps(case) + "\n{\n", name="rup.jsonl", has_refused_row=True)["Tidak sesuai"]["D2"]
     assert (cell.value, cell.data_type) == ("=1+1", "s")
 
 

@@ -25,6 +25,7 @@ from tests.bulk.layouts import (
     split_table,
     write_folder,
 )
+from tests.support.batches import expect_status
 from tests.support.office_fixtures import in_empty_folder  # noqa: F401
 from tests.support.trials import subset
 
@@ -44,8 +45,10 @@ AUDIT = {"kasus": "a", "sop": "registrasi-auditor", "fakta.berkas_lengkap": True
 
 
 def run_batch(source, *options, status=0):
-    assert main(["batch", source, "--out", "hasil.jsonl", "--proses", "1", *options]) == status
-    return [json.loads(line) for line in Path("hasil.jsonl").read_text("utf-8").splitlines()] if not status else []
+    given = main(["batch", source, "--out", "hasil.jsonl", "--proses", "1", *options])
+    lines = [json.loads(line) for line in Path("hasil.jsonl").read_text("utf-8").splitlines()] if not status else []
+    assert given == (status or expect_status(lines))
+    return lines
 
 
 def run_arrow(batches, office=None, **options):

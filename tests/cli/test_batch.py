@@ -20,6 +20,7 @@ from pbj_rules.bulk.report import share
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.cli.parquet_files import COLUMNS, write_parquet
+from tests.support.batches import expect_status
 
 PBJ = [sys.executable, "-c", "import sys; from pbj_rules.cli.main import main; sys.exit(main())"]
 BOTH = ("--perbedaan", "--pemeriksaan")
@@ -45,8 +46,10 @@ def lines_of(cases: Sequence[Mapping[str, Any] | str]) -> str:
 def batch(source: Path, *options: str) -> list[dict[str, Any]]:
     """What the command writes."""
     out = source.with_name("hasil.jsonl")
-    assert main(["batch", str(source), "--out", str(out), "--proses", "1", *options]) == 0
-    return [json.loads(line) for line in out.read_text(encoding="utf-8").splitlines()]
+    status = main(["batch", str(source), "--out", str(out), "--proses", "1", *options])
+    lines = [json.loads(line) for line in out.read_text(encoding="utf-8").splitlines()]
+    assert status == expect_status(lines)
+    return lines
 
 
 def test_a_folder_gives_the_lines_of_pbj_run_in_the_order_of_its_files(

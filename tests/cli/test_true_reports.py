@@ -109,3 +109,16 @@ def test_an_own_template_that_tests_an_unstated_method_is_warned(folder):
     (case,) = samples_directory().glob("*/pengadaan-lengkap-konsultansi.yaml")
     (paper,) = Office.open(folder).prepare(case).render(["sppbj"])
     assert any("(`metode`), yang belum diisi" in warning.pesan for warning in paper.peringatan)
+
+
+def test_a_case_with_an_open_error_fails_its_check(tmp_path, capsys):
+    package = {"nama": "Pengadaan Meja", "jenis": "barang", "pagu": 900_000_000, "hps": 950_000_000}
+    case = {"kasus": "hps-tinggi", "sop": "persiapan-pengadaan", "tanggal": "2026-03-02", "paket": package}
+    file = tmp_path / "kasus.json"
+    file.write_text(json.dumps(case), "utf-8")
+    assert main(["check", str(file)]) == 2
+    shown = capsys.readouterr()
+    assert ("`hps-melebihi-pagu`" in shown.err, "Tidak ada kesalahan" in shown.out) == (True, False)
+
+    file.write_text(json.dumps(case | {"alasan": {"hps-melebihi-pagu": "Pagu ditambah dengan DPA Perubahan"}}), "utf-8")
+    assert main(["check", str(file)]) == 0

@@ -155,7 +155,7 @@ class PageRunner:
                     status = main([one for word in arguments for one in sorted(glob.glob(word)) or [word]])
                 except SystemExit as stop:  # --help
                     status = stop.code
-                assert status == 0, line
+                assert status == (2 if re.search(r"# .*status (keluar )?2$", line) else 0), line
             case ["cp", "-r", source, target]:
                 shutil.copytree(ROOT / source, target)
             case ["curl", "-H", header, url, *rest]:
