@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 import tempfile
-from functools import partial
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -83,8 +83,11 @@ def write_office(folder: Path, register: str | None = None, *, profile: bytes | 
 
         store.append((folder / STORE, _brought_over(register)))
         files[LOCATION] = format_location(STORE)
-    write_store = partial(write_files, store, mode=0o600)
-    write_files([(folder / name, content) for name, content in files.items()], folder=folder, when_staged=write_store)
+    is_new = not folder.exists()
+    write_files([*store, *((folder / name, content) for name, content in files.items())], folder=folder, mode=0o600)
+    if is_new:  # one that was there may be shared on purpose
+        with suppress(OSError):  # a disk without modes
+            folder.chmod(0o700)
 
 
 def _brought_over(register: str) -> bytes:

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable
 from os import PathLike
-from typing import Any
+from typing import Any, Final
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.errors import explain_missing_extra
+from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.office.model import Office, get_parts
 from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["create_app"]
+
+_SHORTEST_KEY: Final = 12
 
 
 def create_app(
@@ -28,7 +30,7 @@ def create_app(
 
     Args:
         office: A folder made by ``pbj init``, an `Office` or a `Desk`.
-        key: A secret that gives full rights. Without one, only the office's accounts are let in.
+        key: A secret of 12 characters or more that gives full rights. Without one, only accounts are let in.
         owner: The name that the history records for the holder of that key.
         hosts: The host names to answer to, beside ``localhost`` and IP addresses. ``"*"`` allows any.
         prefix: The path that browsers see, if it is not the mount's or the server's ``root_path``.
@@ -36,13 +38,17 @@ def create_app(
         proxy: That proxy's IP address.
 
     Raises:
-        InputError: The extra ``web`` is not installed, the folder is not an office, or the prefix is invalid.
+        InputError: The extra ``web`` is not installed, the folder is not an office, the key is short,
+            or the prefix is invalid.
     """
     try:
         from pbj_rules.app.web.app import application
         from pbj_rules.app.web.background import BackgroundWork
     except ModuleNotFoundError as error:
         raise explain_missing_extra("halaman kantor", error.name, "web") from None
+    if key and len(key) < _SHORTEST_KEY:
+        message = f"kunci yang kurang dari {_SHORTEST_KEY} karakter mudah ditebak, padahal memberi hak penuh"
+        raise InputError.of(message, path="key", remedy="buat dengan `secrets.token_urlsafe()`", kode="argumen-salah")
     desk = _open_desk(office)
     names = [name.lower() for name in ([hosts] if isinstance(hosts, str) else hosts)]
     app = application(desk, key or "", owner, names=names, login=login_header, proxy=proxy, prefix=prefix)

@@ -109,6 +109,11 @@ def test_the_example_office_evaluates_and_refuses_to_store():
     assert client.post("/api/kasus", json=CASE).json()["kesalahan"][0]["kode"] == "kantor-tidak-ditemukan"
 
 
+def test_a_short_key_is_refused():
+    with pytest.raises(InputError, match="mudah ditebak"):
+        pbj_rules.create_app(pbj_rules.Office.open(), "1")
+
+
 def test_a_missing_folder_or_extra_is_explained(tmp_path, monkeypatch):
     with pytest.raises(InputError, match="pbj init"):
         pbj_rules.create_app(tmp_path / "tiada")
