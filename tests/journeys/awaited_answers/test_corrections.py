@@ -113,4 +113,4 @@ def test_an_old_paper_for_a_changed_case_is_refused_but_can_be_fetched_and_corre
 def test_a_number_that_another_paper_has_is_logged(office, caplog):
     office.render(load("mulai/audit-30-hari", {"isian.surat-info-akun.nomor": "7/UJI"}), final=True)
     office.render(load("mulai/daftar-hitam-ditolak", {"isian.hasil-daftar-hitam.nomor": "7/UJI"}), final=True)
-    assert "7/UJI" in caplog.text
+    assert "nomor-ganda" in caplog.text

@@ -1,9 +1,16 @@
 """A host chooses its register once, in `prepare`."""
 
+import sys
+from decimal import Decimal
+
 import pytest
 
 from pbj_rules import InputError, Office, with_values
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
 from pbj_rules.office.layout import STORE
+from pbj_rules.runtime.resources import samples_directory
+from tests.documents.tampering import BODY, edited
 from tests.office.hosting.cases import (
     ACCOUNT,
     AUDIT,
@@ -121,16 +128,60 @@ def test_records_are_refused_with_the_office_register(tmp_path):
     assert not (tmp_path / STORE).exists()
 
 
-@pytest.mark.parametrize(
-    ("case", "numbers", "is_warned"),
-    [(AUDIT, None, True), (NUMBERED, None, False), (AUDIT, Numbers(), False)],
-    ids=["numbered-by-the-office", "typed", "numbered-by-the-host"],
-)
-def test_an_office_without_a_folder_warns_that_it_forgets_its_numbers(tmp_path, case, numbers, is_warned):
+def test_an_office_without_a_folder_needs_numbers_from_elsewhere(tmp_path, capsys):
     profile = tmp_path / "profil.yaml"
     profile.write_text(PROFILE, "utf-8")
-    (paper,) = Office.open(profile=str(profile)).prepare(case, numbers=numbers).render([ACCOUNT], final=True)
-    assert ("nomor-tidak-disimpan" in list_codes(paper)) == is_warned
+    office = Office.open(profile=str(profile))
+    (problem,) = refuse(lambda: office.render(AUDIT, [ACCOUNT], final=True))
+    assert problem.kode == "nomor-tidak-disimpan"
+    sample, out = samples_directory() / "mulai" / "audit-30-hari.yaml", tmp_path / "terbit"
+    assert main(["run", str(sample), "--final", "--profile", str(profile), "--out", str(out), "--json"]) == 2
+    assert problem.kode in capsys.readouterr().out
+    for case, numbers in ((NUMBERED, None), (AUDIT, Numbers())):
+        (paper,) = office.prepare(case, numbers=numbers).render([ACCOUNT], final=True)
+        assert paper.nomor
+
+
+@pytest.mark.parametrize("given", [(7,), 7.0, "7.0", True, -1, 0, "", "000.3/9/PBJ/2026", "None"], ids=repr)
+def test_a_hosts_function_must_return_a_running_number(given):
+    prepared = EXAMPLE.prepare(AUDIT, issued=(), numbers=lambda _letter, new: given if new else None)
+    (problem,) = refuse(lambda: prepared.render([ACCOUNT], final=True))
+    assert (problem.kode, problem.path, repr(given) in problem.message) == ("argumen-salah", "numbers", True)
+
+
+@pytest.mark.parametrize("given", [7, "007", Decimal(7), "12a", "12.1"], ids=repr)
+def test_a_running_number_is_printed_as_the_host_gives_it(given):
+    prepared = EXAMPLE.prepare(AUDIT, issued=(), numbers=lambda _letter, new: given if new else None)
+    (paper,) = prepared.render([ACCOUNT], final=True)
+    assert f"/{given}/" in paper.nomor
+
+
+def test_only_a_paper_that_this_register_issued_is_valid(tmp_path):
+    (draft,) = EXAMPLE.prepare(NUMBERED, issued=()).render([ACCOUNT])
+    (paper,) = EXAMPLE.prepare(AUDIT, issued=(), numbers=Numbers()).render([ACCOUNT], final=True)
+    recorded = EXAMPLE.prepare(AUDIT, issued=[paper.record])
+    assert recorded.verify(paper.content)
+    assert not recorded.verify(edited(paper.content, BODY, "Auditor", "Pemeriksa"))
+    unknown = [EXAMPLE.prepare(NUMBERED, issued=()).verify(draft.content), EXAMPLE.verify(paper.content)]
+    assert [(bool(verdict), verdict.is_valid, verdict.putusan) for verdict in unknown] == [(False, False, "asli")] * 2
+    assert all("terbit" in verdict.alasan[-1] for verdict in unknown)
+    write_office(tmp_path / "lain")
+    assert not Office.open(tmp_path / "lain").verify(paper.content)
+
+
+def test_the_log_has_the_codes_of_a_papers_warnings_and_not_their_words(caplog):
+    on_sunday = with_values(AUDIT, {f"isian.{ACCOUNT}.tanggal": "2026-03-15"})
+    (paper,) = EXAMPLE.render(on_sunday, [ACCOUNT], final=True)
+    assert paper.catatan
+    assert "nilai-contoh" in caplog.text
+    assert not any(warning.pesan in caplog.text for warning in paper.peringatan)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such modes")
+def test_a_new_office_is_private_to_its_owner(tmp_path):
+    folder = tmp_path / "kantor"
+    write_office(folder)
+    assert [path.stat().st_mode & 0o777 for path in (folder, folder / "profil.yaml")] == [0o700, 0o600]
 
 
 def test_the_example_office_does_not_warn_of_its_numbers():

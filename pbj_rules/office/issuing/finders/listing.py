@@ -31,6 +31,7 @@ from pbj_rules.office.issuing.finders import (
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_odd_numbers,
     patterns.find_spoilt_numbers,
+    patterns.find_unkept_numbers,
     dates.find_odd_dates,
     unstated.find_unstated_results,
     unstated.find_unchosen_values,

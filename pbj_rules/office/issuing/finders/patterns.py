@@ -1,4 +1,4 @@
-"""Doubts about a number that the profile's pattern spoils."""
+"""Doubts about a number that the profile's pattern spoils, or that no register keeps."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pbj_rules.documents.papers.numbering import find_pattern
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.profile_guards import find_written_year, has_stray_brace
-from pbj_rules.office.issuing.doubts import NUMBER, Doubt, Subject
+from pbj_rules.office.issuing.doubts import NUMBER, UNKEPT_NUMBER, Doubt, Subject
 
 
 def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
@@ -27,6 +27,19 @@ def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
             remedy = "Minta administrator membetulkannya dalam profil, atau ketik nomornya"
             text = f"Pola nomornya, “{pattern}”, {fault}. {remedy}"
             yield Doubt(NUMBER, text, (paper.name,))
+
+
+def find_unkept_numbers(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each number that a real office would give again, since its store ends with this call."""
+    office = subject.binding.prepared.office
+    if subject.is_draft or subject.kept is None or office.keeps_numbers or office.own_profile is None:
+        return
+    text = "Kantor tanpa folder tidak menyimpan nomor, jadi nomor naskah ini akan diberikan lagi"
+    remedy = "pakai folder kantor atau register, berikan `numbers` pada `prepare`, atau tulis nomornya sendiri"
+    for paper in subject.new:
+        place = f"{paper.key.place}.nomor"
+        if read_place(subject.get_view(paper).entered, place) is None:
+            yield Doubt(UNKEPT_NUMBER, text, (paper.name,), places=(place,), remedy=remedy)
 
 
 def _may_be_spoilt(profile: Profile, paper: str) -> bool:

@@ -20,6 +20,7 @@ from tests.documents.fields.bidders.tender import (
     pass_bids,
 )
 from tests.documents.reading_word import whole_text
+from tests.office.hosting.cases import Numbers
 from tests.support.answering import refuse
 from tests.support.trials import scale, sizes
 
@@ -37,7 +38,7 @@ def fail(number, record):
 
 
 def render(case, kind, **options):
-    (paper,) = OFFICE.render(case, only=[kind], **options)
+    (paper,) = OFFICE.prepare(case, numbers=Numbers()).render([kind], **options)
     return paper
 
 
@@ -225,7 +226,7 @@ def draw_tender(random):
 
 def issue_award(case):
     """Return the final papers that can be issued, by kind."""
-    prepared, papers = OFFICE.prepare(case), {}
+    prepared, papers = OFFICE.prepare(case, numbers=Numbers()), {}
     for kind in AWARD:
         try:
             (papers[kind],) = prepared.render([kind], final=True)
