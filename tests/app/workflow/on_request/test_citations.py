@@ -48,15 +48,15 @@ def test_the_bundle_cites_the_issued_draft_contract(desk):
     assert f"Rancangan kontrak {draft.nomor} 5 Mei 2020" in read(bundle.content)
 
 
-def test_a_scheduled_day_that_is_not_the_drafts_is_found():
+def test_a_row_without_a_date_takes_that_of_the_paper_that_it_cites():
     values = {
         f"isian.{DRAFT}": {"diminta": True, "nomor": "RK-1", "tanggal": "2020-07-13"},
         f"isian.{BUNDLE}[1].tanggal": "2020-07-14",
         f"isian.{BUNDLE}[1].isi_bundel": [{"nomor": "SPEK-1"}, {}, {}],
     }
     bundle = render(load_tender(values), f"{BUNDLE}.1")
-    assert "Rancangan kontrak RK-1 14 Juli 2020" in read(bundle.content)
-    assert "rujukan-rancangan-dalam-bundel-berbeda" in [warning.pemeriksaan for warning in bundle.peringatan]
+    assert "Rancangan kontrak RK-1 13 Juli 2020" in read(bundle.content)
+    assert "rujukan-rancangan-dalam-bundel-berbeda" not in [warning.pemeriksaan for warning in bundle.peringatan]
 
 
 def test_the_bundle_does_not_wait_for_an_unrequested_draft():
