@@ -80,17 +80,16 @@ def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
     terms, case = subject.templates.definitions.findings, subject.binding.prepared.typed
     doubts = (evolve(doubt, papers=tuple(dict.fromkeys(names))) for doubt, names in names_by_doubt.items())
     weighed = [weigh_doubt(doubt, terms, case) for doubt in doubts]
-    return tuple(_drop_covered(weighed, terms.covered))
+    causes = [doubt for doubt in weighed if doubt.kind in terms.covered]
+    return tuple(_note_covered(doubt, causes, terms.covered) for doubt in weighed)
 
 
-def _drop_covered(doubts: Sequence[Doubt], covered: Mapping[str, Sequence[str]]) -> Iterator[Doubt]:
-    """Yield each doubt for those of its papers on which no doubt that covers its kind is as grave."""
-    causes = [doubt for doubt in doubts if doubt.kind in covered]
-    for doubt in doubts:
-        told: set[str] = set()
-        for cause in causes:
-            if doubt.kind in covered[cause.kind] and cause.level >= doubt.level:
-                told.update(cause.papers)
-        papers = tuple(name for name in doubt.papers if name not in told)
-        if papers or not doubt.papers:
-            yield evolve(doubt, papers=papers)
+def _note_covered(doubt: Doubt, causes: Sequence[Doubt], covered: Mapping[str, Sequence[str]]) -> Doubt:
+    """Return a doubt as a note if, on each of its papers, a doubt that covers its kind is at least as grave."""
+    held: set[str] = set()
+    for cause in causes:
+        if doubt.kind in covered[cause.kind] and cause.level >= doubt.level:
+            held.update(cause.papers)
+    if held and held.issuperset(doubt.papers):
+        return evolve(doubt, level=Level.NOTE)
+    return doubt
