@@ -19,11 +19,13 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.doubts import REVIEWED
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import load_unnumbered
-from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, sign
+from tests.app.questions import issue_confirming
+from tests.app.records.paper_review.steps import GENSET, edit_template, sign
 from tests.app.web.days.diary import Diary
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
 from tests.support import trials
+from tests.support.answering import ANSWER
 from tests.support.yaml_files import dump_yaml
 
 PASSED = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 2, 3)}
@@ -35,6 +37,7 @@ CASES = {
     "selection": lambda: with_values(load_unnumbered("proses-utama/seleksi-yang-diketik"), PASSED),
 }
 CONTRACTS = {"direct": "spk", "tender": "kontrak", "selection": "kontrak"}
+ABOUT_DAYS = ("tanggal-k", "tanggal-pengumuman-berbeda")  # a typed day is not the day of the issue
 EVERYWHERE = {"review", "queue", "sheet", "package", "package's sheet"}
 CHANGES = {
     "amount": {"isian.kontrak.nilai": 123_456_000},
@@ -73,6 +76,10 @@ class Approved:
     def issue(self, name):
         """Issue a paper from its form, and return whether that called it changed."""
         preview = self.open_form(name)
+        answers = {doubt.path: ANSWER for doubt in preview.questions if doubt.key.startswith(ABOUT_DAYS)}
+        if answers:
+            self.desk.fill(1, "Staf", answers)
+            preview = self.open_form(name)
         submit_preview(preview, "Staf", None)
         return is_doubted(preview)
 
@@ -157,7 +164,8 @@ def test_a_period_that_somebody_lengthens_or_moves_is_a_change(same_path, diary,
 @pytest.mark.lama
 def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(same_path, diary, paper):
     approved = Approved(same_path, GENSET, diary, [paper])
-    issue_until(approved.desk, paper)
+    names = list(approved.desk.package(1).produced)
+    issue_confirming(approved.desk, 1, names[: names.index(paper) + 1], "tanggal", "tanggal-pengumuman-berbeda")
     data = same_path / "data.yaml"
     data.write_text(dump_yaml(approved.desk.package(1).stored.file), encoding="utf-8")
     for sheet in (same_path / f"{paper}.docx", same_path / "paket.docx"):

@@ -71,7 +71,8 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
     assert re.search(r"“[^”]*28 \(dua puluh delapan\) hari[^”]*” menjadi “[^”]*7 \(tujuh\) hari", doubt.text)
     drafted = Office(desk.office()).prepare(desk.package(1).stored.file).render([contract])
     names = [name for name in desk.package(1).produced if name != DRAFT]
-    issued = issue_asked(desk, 1, names[: names.index(contract) + 1], "syarat-kontrak")
+    others = ["tanggal-pengumuman-berbeda"] if contract == "kontrak" else []  # that case types another day
+    issued = issue_asked(desk, 1, names[: names.index(contract) + 1], "syarat-kontrak", *others)
     for (warning,) in (list_departures(drafted), list_departures(issued)):
         assert doubt.text in warning
 

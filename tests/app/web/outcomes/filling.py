@@ -14,7 +14,9 @@ from tests.app.web.outcomes.tab import Tab, find_dates
 from tests.app.web.outcomes.truths import invent_value
 
 # Optional, but a truthful clerk states them whenever the form shows them.
-_STEERING = re.compile(r"^fakta\.|penawaran\.(memenuhi|tahap_gugur|gugur|nilai_teknis)$|surat-pesanan\.pelaksana$")
+_STEERING = re.compile(
+    r"^fakta\.|penawaran\.(memenuhi|tahap_gugur|gugur|nilai_teknis)$|surat-pesanan\.pelaksana$|swakelola\.termin$"
+)
 
 
 @frozen

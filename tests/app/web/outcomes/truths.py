@@ -33,6 +33,7 @@ _ALWAYS = {
     r"\.penyanggah": "PT Rekaan B",
     r"katalog\.produk.*\.penyedia": "PT Rekaan A",
     r"^tempel:.*tim_pelaksana": "Nama\nPelaksana Rekaan",
+    r"^tempel:.*kontrak-swakelola\.termin": "Pekerjaan dimulai\t40\nHasilnya diterima\t60",
     r"paket\.kelompok_kerja": "Pokja 1",
     r"\.jam": "10.00",
     r"rekening\.nomor": "1410002027",

@@ -29,6 +29,10 @@ def issue(desk: Desk, package: int, paper: str) -> None:
         values = {**sheet.form.values, **{one.place: one for one in sheet.unseen}}
         sheet = clerk.type({place: typed(values[place])}, {})
         assert place not in sheet.blanks
+    results = [place for place in sheet.form.unstated if place.endswith(".penawaran.memenuhi")]
+    guesses = {place: sheet.form.unstated[place] for place in sheet.unchosen}
+    counts = {place: TYPED["bilangan"] for place in guesses if place.endswith(".setara")}  # its guess is in words
+    desk.fill(package, WHO, guesses | counts | dict.fromkeys(results, True))
     clerk.explain({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
     issue_stored(desk, package, WHO, [paper])
 

@@ -114,11 +114,8 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
         june.drafts.add(1, WHO, task.naskah)
     assert [(one.jenis, one.mulai) for one in list_tasks(june).values()] == [("naskah", MAINTENANCE_END)] * 2
     handover = {"tanggal": "2027-06-15", "tempat": "Puskesmas", "permohonan": "7/ST/2027", "perbaikan": []}
-    june.fill(
-        1,
-        WHO,
-        {"isian.bast-akhir": handover, "isian.ba-pembayaran[2]": {"tanggal": "2027-06-15", "tagihan": "8/TAG/2027"}},
-    )
+    payment = {"tanggal": "2027-06-15", "tagihan": "8/TAG/2027", "sumber_dana_beban": "APBD Tahun Anggaran 2027"}
+    june.fill(1, WHO, {"isian.bast-akhir": handover, "isian.ba-pembayaran[2]": payment})
     assert issue_all(june, 1) == []
     assert june.search().kasus[0].keadaan == "selesai"
 
