@@ -11,6 +11,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.admin.accounts import Accounts
+from pbj_rules.app.admin.used_units import require_used_units
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.laws import Laws
 from pbj_rules.documents.ooxml.pictures import picture_fault
@@ -163,6 +164,8 @@ class Settings:
                 _refuse_new_doubts(office.profile, profile)
             if not base:  # so that the store recognises a renamed unit
                 sync_profile(access.kept.connection, office.profile)
+            if not base and change is not remove_examples:  # no package should keep an example's officials
+                require_used_units(office, access.kept, profile)
             sync_profile(access.kept.connection, profile)
             if details := _describe_change(parse_profile(content), values, office.profile.logo, profile.logo):
                 by = evolve(access, who=access.who or who).act(self._session.now())

@@ -8,7 +8,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from pbj_rules import Desk, InputError, Office
+from pbj_rules import Desk, InputError, Office, with_values
+from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.profile_file import parse_profile, rewrite_profile
 from pbj_rules.office.setup import create_blank_office
@@ -16,6 +17,8 @@ from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.settings_forms import ANSWERS, connect, submit
 from tests.app.web.pages import words_of
 from tests.documents.cases import COVERING, full_case, minimal_case
+from tests.support.answering import refuse
+from tests.support.staff import PASSWORD
 
 FOREIGN = re.compile(
     r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
@@ -40,6 +43,24 @@ def real(tmp_path):
     desk = Desk.open(tmp_path)
     desk.settings.set_up("Admin", ANSWERS | {"berikut": 147, "tahun": 2020})
     return desk
+
+
+def test_a_unit_that_is_in_use_is_not_removed(tmp_path):
+    write_office(tmp_path)
+    desk = Desk.open(tmp_path)
+    with_package, with_account, *_ = desk.office().profile.perangkat_daerah
+    desk.begin(with_values(FAILED, {"paket.perangkat_daerah": with_package.upper()}), "Staf")
+    desk.accounts.add("admin", "Admin", PASSWORD, ["administrator"], [with_account])
+    before = (tmp_path / "profil.yaml").read_bytes()
+    new = {"nama": "Dinas Baru", "kop": {"nama": "DINAS BARU"}}
+
+    problems = refuse(lambda: desk.settings.change({"perangkat_daerah": [new]}))
+    assert [problem.kode for problem in problems] == ["unit-masih-dipakai"] * 2
+    assert ("paket nomor 1" in problems[0].message, "akun admin" in problems[1].message) == (True, True)
+    assert (tmp_path / "profil.yaml").read_bytes() == before
+
+    desk.settings.change({"perangkat_daerah": [new | {"alias": [with_package, with_account]}]})
+    assert list(desk.office().profile.perangkat_daerah) == ["Dinas Baru"]
 
 
 def test_a_new_office_does_nothing_until_it_is_set_up_once(tmp_path):
@@ -137,7 +158,7 @@ def test_every_route_names_example_values_before_a_final_paper(desk, program, tm
     assert STREET in words_of(shown, "nilai-contoh")
     assert "Kantor contoh" in words_of(shown, "header")
     assert STREET in Office.open().render(case, only=[paper], final=True)[0].nilai_contoh
-    assert "nilai contoh" in caplog.text
+    assert "nilai-contoh" in caplog.text
     (tmp_path / "k.json").write_text(json.dumps(case, default=str))
     assert main(["run", str(tmp_path / "k.json"), "--final", "--out", str(tmp_path / "o")]) == 0
     assert STREET in capsys.readouterr().err
