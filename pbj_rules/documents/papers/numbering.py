@@ -156,8 +156,8 @@ def find_pattern(profile: Profile, paper: str, unit: str) -> str:
 
 def bears_alias(profile: Profile, papers: Iterable[str], unit: str, alias: str) -> bool:
     """Return whether the number of any of these papers of a unit would print one of the unit's aliases."""
-    mark = _mark_unit([alias])
-    return any(mark in re.split(r"[/.]", piece) for paper in papers for piece in _pieces(profile, paper, unit))
+    mark = re.compile(rf"\b{re.escape(_mark_unit([alias]))}\b")
+    return any(mark.search(piece) for paper in papers for piece in _pieces(profile, paper, unit))
 
 
 def _choose_pattern(profile: Profile, paper: str, owner: Unit | None) -> str:

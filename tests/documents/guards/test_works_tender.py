@@ -47,6 +47,11 @@ OWN_PROFILE = load_yaml(PROFILE) | {"perangkat_daerah": [{"nama": UNIT, "kop": {
 # What is set in the profile, and the finding with its place.
 PROFILE_SLIPS = [
     ({"perangkat_daerah[1].alias": ["None"]}, EMPTY_TEXT, f"perangkat_daerah.{UNIT}.alias[1]"),
+    (
+        {"perangkat_daerah[1].alias": ["null"], "nomor.pola": "{urut}-{unit}-{tahun}"},
+        EMPTY_TEXT,
+        f"perangkat_daerah.{UNIT}.alias[1]",
+    ),
     ({"perangkat_daerah[1].kop.nama": "null"}, EMPTY_TEXT, f"perangkat_daerah.{UNIT}.kop.nama"),
     ({"nomor.unit": "nan"}, EMPTY_TEXT, "nomor.unit"),
     ({"nomor.kode.bapp": "None"}, EMPTY_TEXT, "nomor.kode.bapp"),

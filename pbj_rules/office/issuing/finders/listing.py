@@ -80,7 +80,8 @@ def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
     terms, case = subject.templates.definitions.findings, subject.binding.prepared.typed
     doubts = (evolve(doubt, papers=tuple(dict.fromkeys(names))) for doubt, names in names_by_doubt.items())
     weighed = [weigh_doubt(doubt, terms, case) for doubt in doubts]
-    causes = [doubt for doubt in weighed if doubt.kind in terms.covered]
+    covering = (doubt for doubt in weighed if doubt.kind in terms.covered)
+    causes = [doubt for doubt in covering if doubt.level is terms.get_level(doubt.kind)]  # not a milder case of it
     return tuple(_note_covered(doubt, causes, terms.covered) for doubt in weighed)
 
 
