@@ -143,6 +143,10 @@ class PageRunner:
             else:
                 self.run_command(line)
 
+    def check_status(self, line, status):
+        """A command succeeds, unless its comment ends in the status 2."""
+        assert status == (2 if re.search(r"# .*status (keluar )?2$", line) else 0), line
+
     def run_command(self, line):
         match words := shlex.split(line, comments=True):
             case []:  # a comment
@@ -155,7 +159,7 @@ class PageRunner:
                     status = main([one for word in arguments for one in sorted(glob.glob(word)) or [word]])
                 except SystemExit as stop:  # --help
                     status = stop.code
-                assert status == (2 if re.search(r"# .*status (keluar )?2$", line) else 0), line
+                self.check_status(line, status)
             case ["cp", "-r", source, target]:
                 shutil.copytree(ROOT / source, target)
             case ["curl", "-H", header, url, *rest]:

@@ -89,6 +89,13 @@ class ReleasedPage(PageRunner):
             if shown != printed:
                 self.results.update({shown, printed} - {None})
 
+    def check_status(self, line, status):
+        """The released page's batch has a refused row. Its output is still compared."""
+        if status == 2 and line.startswith("pbj batch "):
+            self.results.add("pbj batch")
+        else:
+            super().check_status(line, status)
+
     def find_unannounced(self, mentioned, removed):
         return (self.results - mentioned) | find_unlisted(self.gone, removed)
 

@@ -16,6 +16,7 @@ from pbj_rules.runtime.jobs import MAX_RUNNING
 from pbj_rules.store.copying import count_rows
 from pbj_rules.store.shared.jobs import JobBoard
 from tests.app.web.admin.imports import SIRUP, fields
+from tests.app.web.application import KEY
 from tests.office.stores import PATTERN, poll
 from tests.store.conftest import quick_on
 
@@ -47,8 +48,8 @@ def edit(folder, name="profil.yaml"):
 
 
 def serve(folder, address):
-    app = create_app(Desk.open(folder, database=address), "kunci")
-    return TestClient(app, "http://127.0.0.1", headers={"Authorization": "Bearer kunci"}, follow_redirects=False)
+    app = create_app(Desk.open(folder, database=address), KEY)
+    return TestClient(app, "http://127.0.0.1", headers={"Authorization": f"Bearer {KEY}"}, follow_redirects=False)
 
 
 @quick_on("postgresql")

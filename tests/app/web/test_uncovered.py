@@ -12,6 +12,7 @@ from tests.app.web.admin.imports import begun
 from tests.app.web.admin.previews import HPS, Preview
 from tests.documents.guards.cases import AWARD
 from tests.office.hosting.cases import EXAMPLE
+from tests.support.batches import expect_status
 
 INTEGRATED = "Pekerjaan Konstruksi Terintegrasi"
 UNCOVERED = "pekerjaan terintegrasi, seperti rancang dan bangun, tidak dicakup"
@@ -54,8 +55,10 @@ def run_batch(tmp_path, monkeypatch):
     def run(table, sop):
         (tmp_path / "paket.csv").write_text(table, "utf-8")
         options = ["--sop", sop, "--tanggal", "2026-03-09", "--proses", "1", "--out", str(tmp_path / "hasil.jsonl")]
-        assert main(["batch", str(tmp_path / "paket.csv"), *options]) == 0
-        return [json.loads(line) for line in (tmp_path / "hasil.jsonl").read_text("utf-8").splitlines()]
+        status = main(["batch", str(tmp_path / "paket.csv"), *options])
+        lines = [json.loads(line) for line in (tmp_path / "hasil.jsonl").read_text("utf-8").splitlines()]
+        assert status == expect_status(lines)
+        return lines
 
     return run
 

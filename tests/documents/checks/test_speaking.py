@@ -52,7 +52,7 @@ def test_a_failed_check_says_both_values_both_places_and_its_ground(
 def test_people_are_told_with_the_place_and_the_id(
     command: str, too_much: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert main([command, str(too_much)]) == 0
+    assert main([command, str(too_much)]) == (2 if command == "check" else 0)
     assert "paket.hps, paket.pagu · hps-melebihi-pagu" in capsys.readouterr().out
 
 

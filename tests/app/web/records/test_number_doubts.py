@@ -78,6 +78,7 @@ def test_meant_jump_survives_an_ordinary_correction(desk):
 def test_unit_added_at_a_removed_units_address_is_another_unit(own_folder):
     desk = Desk.open(own_folder)
     issue(desk, 1)
+    desk.closing.cancel(1, "Ani", "Unitnya dibubarkan")  # a unit with an open package cannot be removed
     gone, *units = desk.settings.read()["profil"]["perangkat_daerah"]
     desk.settings.change({"perangkat_daerah": units})
     new = gone | {"nama": "Dinas Perikanan", "kop": gone["kop"] | {"nama": "DINAS PERIKANAN"}}
