@@ -59,10 +59,9 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
         needs_budget = is_purchase or paper.key.id in payments
         last_year = partial(_find_contract_year, subject, paper)
         oddities = ["sesudah hari ini"] if paper.day > subject.today else []
-        odd_years = []
+        odd_years = _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
         if paper.day not in questioned_days:
-            odd_years = _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
-        oddities += odd_years
+            oddities += odd_years
         level = Level.ASK if oddities and paper in subject.new else Level.NOTE  # what follows is true as recorded
         places: tuple[str, ...] = ()
         if _is_backdated_by_default(subject, paper):
@@ -72,9 +71,8 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             oddities.append(f"jauh sebelum naskah terakhir dalam deretnya ({tanggal_panjang(latest)})")
         if oddities:
             text, day = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}", paper.day.isoformat()
-            key = name_question(
-                DATE, *odd_years, paper.day.year if odd_years else day
-            )  # one wrong year is one question
+            is_about_year = bool(odd_years) or paper.day.year > subject.today.year  # one wrong year is one question
+            key = name_question(DATE, *odd_years, paper.day.year if is_about_year else day)
             doubt = Doubt(DATE, text, (paper.name,), day=day, places=places, level=level, key=key)
             yield _join_slip(doubt, subject.get_view(paper), paper)
 
