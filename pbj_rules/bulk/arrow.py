@@ -10,13 +10,12 @@ import pyarrow as pa
 from pbj_rules.bulk.arrow_rows import BatchRows
 from pbj_rules.bulk.case_headings import CaseHeadings
 from pbj_rules.bulk.case_rows import parse_convention
-from pbj_rules.bulk.evaluating import evaluate_case, read_case
+from pbj_rules.bulk.evaluating import evaluate_case
 from pbj_rules.bulk.refusing import escape_surrogates, refused
 from pbj_rules.errors import reraise_outage
 from pbj_rules.importing.tables.cells import Row
 from pbj_rules.office.model import Office, get_parts
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.office.registers import list_issued_cases
 
 __all__ = ["evaluate_batches", "read_cases"]
 
@@ -65,10 +64,9 @@ def evaluate_batches(
     parts = get_parts(office or Office.open())
     stated = parse_convention(urutan_tanggal, desimal)
     headings = CaseHeadings(parts)
-    issued_cases = list_issued_cases(parts)
     for batch in batches:
         table = BatchRows.from_batch(batch, headings, stated, int96)
-        answers = (_answer(parts, table, row, issued_cases, perbedaan, pemeriksaan) for row in table.rows)
+        answers = (_answer(parts, table, row, perbedaan, pemeriksaan) for row in table.rows)
         yield from _pack_answers(answers)
 
 
@@ -108,12 +106,10 @@ def _pack_answers(answers: Iterable[dict[str, Any]]) -> Iterator[pa.RecordBatch]
     yield pa.RecordBatch.from_pylist(held, _ANSWERS)
 
 
-def _answer(
-    office: OfficeParts, table: BatchRows, row: Row, issued_cases: frozenset[str], perbedaan: bool, pemeriksaan: bool
-) -> dict[str, Any]:
+def _answer(office: OfficeParts, table: BatchRows, row: Row, perbedaan: bool, pemeriksaan: bool) -> dict[str, Any]:
     try:
         file, notes = table.read_case(row)
-        case = read_case(office, file, issued_cases)
+        case = office.engine.read(file)
         result = evaluate_case(office, case, perbedaan, pemeriksaan, notes)
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {

@@ -11,7 +11,7 @@ from typing import Any
 from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
-from pbj_rules.bulk.evaluating import evaluate_case, read_case
+from pbj_rules.bulk.evaluating import evaluate_case, has_sanctioned_bidder
 from pbj_rules.bulk.plan_rows import PlanJudge, PlanRow
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
@@ -35,7 +35,6 @@ class Task:
     perbedaan: bool
     pemeriksaan: bool
     defaults: Mapping[str, str]  # `sop`, `tanggal` and `regulasi` for the cases that lack them
-    issued_cases: frozenset[str] = frozenset()  # the names of those that keep the law of their papers
 
     @property
     def key(self) -> str:
@@ -46,7 +45,7 @@ class Task:
         files = [(str(file.resolve()), file.stat().st_size, file.stat().st_mtime_ns) for file in self.source.files()]
         headers = self.source.headers.values() if isinstance(self.source, CaseTable) else ()
         columns = [([field and field.place for field in header.fields], header.stated) for header in headers]
-        asked = (self.perbedaan, self.pemeriksaan, office.blacklist, columns, sorted(self.issued_cases))
+        asked = (self.perbedaan, self.pemeriksaan, office.blacklist, columns)
         return make_key([rules.encode(), repr((own, files, asked, self.defaults)).encode()])
 
     def line(self, number: int | None, content: Any) -> str:
@@ -54,7 +53,7 @@ class Task:
         try:
             source = self.source
             file, notes = source.read_case(content) if isinstance(source, CaseTable) else (source.file(content), [])
-            case = read_case(self.office, self._apply_defaults(file), self.issued_cases)
+            case = self.office.engine.read(self._apply_defaults(file))
             return evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan, notes).to_json()
         except (OSError, MemoryError):  # no fault of the case
             raise
@@ -73,9 +72,9 @@ class Task:
                 reading = reading._replace(notes=(*reading.notes, *guesses))
             else:
                 file = self.source.file(content)
-            case = read_case(self.office, self._apply_defaults(file), self.issued_cases)
+            case = self.office.engine.read(self._apply_defaults(file))
             notes = reading.notes if reading else ()
-            if self.perbedaan or self.pemeriksaan:
+            if self.perbedaan or self.pemeriksaan or has_sanctioned_bidder(self.office, case):
                 result = evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan, notes)
                 line = result.to_json()
             else:

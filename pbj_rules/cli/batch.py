@@ -37,7 +37,6 @@ from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.inputs import printable
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.office.registers import list_issued_cases
 from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import target_of, write_files
 from pbj_rules.runtime.open_files import require_closed
@@ -71,7 +70,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--regulasi", metavar="ID", help="peraturan bagi kasus yang tidak menyebutnya, mis. `berlaku`")
     command.add_argument("--perbedaan", action="store_true", help="juga di mana hukum nasional memutuskan lain")
     command.add_argument("--pemeriksaan", action="store_true", help="juga apa yang bertentangan dalam berkas kasusnya")
-    command.add_argument("--daftar-hitam", metavar="BERKAS", help="daftar hitam bagi kasus yang tidak membawa sendiri")
+    command.add_argument("--daftar-hitam", metavar="BERKAS", help="daftar hitam tambahan, di samping milik kantor")
     command.add_argument(
         "--kolom",
         metavar="JUDUL",
@@ -220,7 +219,7 @@ def _task(options: argparse.Namespace, office: OfficeParts, defaults: dict[str, 
     source = open_cases(Path(options.input), office, defaults, choice, stated)
     if isinstance(source, Folder) and source.unread:
         print(f"Catatan: {angka(source.unread)} berkas Parquet di antara berkas kasus tidak dibaca.", file=sys.stderr)
-    return Task(office, source, options.perbedaan, options.pemeriksaan, defaults, list_issued_cases(office))
+    return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)
 
 
 def _parse_defaults(options: argparse.Namespace, office: OfficeParts) -> dict[str, str]:

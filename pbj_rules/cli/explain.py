@@ -45,7 +45,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Evaluates the case and prints its story."""
     case = read_case(office, options.file)
-    result = Office(office).evaluate(case)
+    result = Office(office).prepare(case).result
     _Story(office.engine.ruling(case).regulation, case, result, screen(), by_visit(result)).tell()
     return 0
 

@@ -83,11 +83,9 @@ def write_office(folder: Path, register: str | None = None, *, profile: bytes | 
 
         store.append((folder / STORE, _brought_over(register)))
         files[LOCATION] = format_location(STORE)
-    is_new = not folder.exists()
     write_files([*store, *((folder / name, content) for name, content in files.items())], folder=folder, mode=0o600)
-    if is_new:  # one that was there may be shared on purpose
-        with suppress(OSError):  # a disk without modes
-            folder.chmod(0o700)
+    with suppress(OSError):  # a disk without modes
+        folder.chmod(0o700)
 
 
 def _brought_over(register: str) -> bytes:

@@ -17,6 +17,7 @@ from pbj_rules.documents.schedule.export import export_schedule
 from pbj_rules.documents.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
 from pbj_rules.office.model import Office
 from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import read_case
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -40,7 +41,7 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     for name in ("xlsx", "ics", "svg"):
         if getattr(options, name) == "":
             raise UsageError(f"--{name} memerlukan nama berkas, mis. jadwal.{name}")
-    schedule = Office(office).schedule(office.engine.read(options.file))
+    schedule = Office(office).schedule(read_case(office, options.file))
     files = list(_files(schedule, office, options))
     write_files(files)
     if options.json:

@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
-from pbj_rules.app.admin.upgrading import migrate_store, validate_office
+from pbj_rules.app.admin.upgrading import migrate_store, plan_profile, validate_office
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
@@ -31,7 +31,8 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, _office: OfficeParts) -> int:
     kind = _detect_kind(options.folder)
-    done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind))
+    plan = plan_profile(OfficeParts(options.folder)) if kind == "kantor" else None
+    done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind), plan)
     if done.backup is None and kind == "kantor":
         print(f"Profil, templat, dan aturan kantor {options.folder} sudah mutakhir.")
     elif done.backup is None:

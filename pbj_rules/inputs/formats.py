@@ -23,7 +23,7 @@ VERSIONS: Final = {
     "hasil": 1,
     "impor": 1,
     "kasus": 1,
-    "profil": 1,
+    "profil": 2,
     "segel": 1,
     "simpanan": 1,
     "templat": 2,

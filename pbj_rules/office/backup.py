@@ -54,6 +54,7 @@ from pbj_rules.store.copying import clear_tables, copy_tables, count_rows
 from pbj_rules.store.counting.listing import SeriesListing
 from pbj_rules.store.events import LIBRARY, EventLog
 from pbj_rules.store.faults import missing_store
+from pbj_rules.store.marks import MOVED_TO, put_mark
 from pbj_rules.store.number_doubts import record_restore
 from pbj_rules.store.series import Series
 from pbj_rules.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
@@ -367,13 +368,14 @@ def _require_inside(path: Path, folder: Path) -> Path:
 def _copy_backup(backup: Backup, file: Path, who: str, now: datetime, target: Connection) -> None:
     with backup.store.reading() as source:
         copy_tables(source.connection, target)
+    put_mark(target, MOVED_TO, None)
     record_restore(target, backup.checksum, now)
     details = {"berkas": _join([file.name]), "dibuat": backup.label.get("waktu")}
     EventLog(target).add("pemulihan", who, now, None, details)
 
 
 def _adopt_store(folder: Path, store: Store) -> list[str]:
-    notes = remember_store(folder, store)
+    notes = remember_store(folder, store, is_restored=True)
     with suppress(OSError):  # it could not be written
         (folder / LOCATION).chmod(0o600)
     if (folder / UNFINISHED).exists() and locate_store(folder).name != store.name:  # it would start an empty one

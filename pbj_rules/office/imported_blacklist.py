@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.errors import InputError, blame_office
+from pbj_rules.errors import blame_office
 from pbj_rules.runtime.resources import is_absent
 
 if TYPE_CHECKING:  # most offices have none
@@ -22,7 +22,7 @@ class _Loaded(NamedTuple):
 class ImportedBlacklist:
     """A program keeps its `Office` open for days, and must not clear a firm by the list of its first day.
 
-    ``given``: a host's list. It is used in place of the file's, and carries that as `Blacklist.replaced`.
+    ``given``: a host's list. It adds to the file's.
     """
 
     def __init__(self, file: Path, given: Blacklist | None = None) -> None:
@@ -47,10 +47,6 @@ class ImportedBlacklist:
     def _load(self) -> Blacklist:
         from pbj_rules.engine.sanctions.storage import load_blacklist
 
-        if self._given is None:
-            with blame_office():
-                return load_blacklist(self._file)
-        try:
-            return evolve(self._given, replaced=load_blacklist(self._file))
-        except InputError:  # a damaged file must not stop a host that has its own list
-            return self._given
+        with blame_office():
+            imported = load_blacklist(self._file)
+        return imported if self._given is None else evolve(self._given, imported=imported)

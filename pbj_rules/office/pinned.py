@@ -114,6 +114,9 @@ class PinnedOffice(OfficeParts):
         except InputError:  # it may name a role that only the pinned rules have
             return Profile.from_file(self._profile_file, self.templates, default_profile())
 
+    def validate_profile(self) -> None:
+        self.home.validate_profile()
+
     def checks(self, regulation: Regulation) -> Checks:
         if regulation.versi not in self._checks:
             self._checks[regulation.versi] = _PinnedChecks(regulation, self)

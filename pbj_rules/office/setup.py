@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
 from pbj_rules.documents.papers.profile_lists import ALL_LAWS, GUIDELINES, NATIONAL_LAWS, SHIPPED_CODES, SHIPPED_LAWS
+from pbj_rules.documents.papers.profile_migration import stamp_profile
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError
@@ -76,7 +77,7 @@ def put_zone(profile: dict[str, Any], zone: str | None) -> None:
 
 def unify_numbers(profile: dict[str, Any]) -> None:
     """Let patterns alone decide what a number prints. The example's, if untouched, become one for all papers."""
-    profile["nomor_menurut_pola"] = True
+    stamp_profile(profile)
     if profile.get("nomor") == load_setup_data(default_profile().name)["nomor"]:
         apply_patch(profile, {"nomor": {"pola_naskah": None}})
         apply_patch(profile, {"nomor": load_setup_data()["nomor"] | {"kode": None, SHIPPED_CODES: True}})

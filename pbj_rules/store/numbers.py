@@ -157,10 +157,6 @@ class Numbering:
         self._known(case, package)
         return self._load_issued(_IN_FORCE.where(CASES.c.nama == case))
 
-    def list_issued_cases(self) -> frozenset[str]:
-        """Return the names of the cases that have an issued paper."""
-        return frozenset(self.connection.scalars(select(CASES.c.nama).join(ISSUED).distinct()))
-
     def content_of(self, paper: IssuedPaper) -> bytes:
         """See `KeepingSource`."""
         same = (CASES.c.nama == paper.letter.case, _is_of(ISSUED, paper.letter))

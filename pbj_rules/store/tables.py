@@ -44,7 +44,7 @@ __all__ = [
 ]
 
 # The number of the last of `upgrading.STEPS`.
-VERSION: Final = 12
+VERSION: Final = 13
 
 TABLES: Final = MetaData()
 LAYOUT: Final = Table("pbj_rules", TABLES, Column("versi", Integer, nullable=False))

@@ -12,12 +12,13 @@ from sqlalchemy.schema import CreateColumn
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.store.copying import advance_sequence
 from pbj_rules.store.faults import newer_store, not_a_store
+from pbj_rules.store.marks import EARLIER_SERIES, put_mark
 from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.package_list.listing import Listing
 from pbj_rules.store.package_list.listing_tables import TOTALS
 from pbj_rules.store.package_list.parties import PartyIndex
 from pbj_rules.store.shared.tables import SHARED
-from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
+from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, STARTS, TABLES, VERSION
 
 __all__ = ["STEPS", "extend_tables", "is_current", "upgrade"]
 
@@ -116,6 +117,13 @@ def _migrate_to_12(connection: Connection) -> None:
     PartyIndex(connection).renew_keys()
 
 
+def _migrate_to_13(connection: Connection) -> None:
+    """Remember that its series began while a number could print a unit that its pattern lacked."""
+    extend_tables(connection)
+    if any(connection.execute(select(table).limit(1)).first() for table in (NUMBERS, STARTS)):
+        put_mark(connection, EARLIER_SERIES, "ya")
+
+
 def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
     """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
     old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
@@ -150,5 +158,6 @@ STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     10: extend_tables,  # the recap completes its rows from their Word files
     11: _migrate_to_11,
     12: _migrate_to_12,
+    13: _migrate_to_13,
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

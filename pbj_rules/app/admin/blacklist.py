@@ -48,12 +48,11 @@ def import_blacklist(
     today: date,
     by: Actor | None = None,
     *,
-    accepted_losses: int | None = None,
+    accepted_losses: int = 0,
 ) -> tuple[Blacklist, Account]:
     """Make a file the office's list, in place of the last one. Raises InputError; then nothing changes.
 
-    The account says which running sanctions are lost. A person is asked first: ``accepted_losses`` is how many they
-    agreed to lose, and more are refused.
+    ``accepted_losses``: how many running sanctions may be lost; more are refused. The account names them.
     """
     if office.folder is None:
         message, remedy = "daftar hitam disimpan dalam folder kantor", "buat dengan `pbj init`, lalu pakai --kantor"
@@ -63,7 +62,7 @@ def import_blacklist(
         raise InputError.of(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")
     blacklist, account = read_blacklist(source, day, office.folder)
     lost = _list_losses(office, blacklist, today)
-    if accepted_losses is not None and len(lost) > accepted_losses:
+    if len(lost) > accepted_losses:
         raise LostSanctionsError(lost)
     if lost:
         account.note(f"Peringatan: {describe_losses(lost)}. Impor menggantikan seluruh daftar.")

@@ -22,7 +22,7 @@ from pbj_rules.documents.papers.profile_guards import has_stray_brace, list_patt
 from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
-from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS, IN_FORCE
+from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
@@ -102,7 +102,7 @@ class Settings:
             apply_setup(profile, given)
             if not has_numbers:
                 unify_numbers(profile)
-            profile |= {"regulasi": law, FOR_PROGRAMS: True}
+            profile["regulasi"] = law
 
         base = default_profile().read_bytes() if office.profile.belum_disiapkan else _read(office)
         base = base.replace(default_profile().read_bytes().splitlines()[0], _HEADING)

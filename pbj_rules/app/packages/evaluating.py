@@ -20,16 +20,13 @@ _KEPT: Final = 200  # results
 def evaluate_case(engine: Engine, case: Case, recall: Recall = call) -> Result:
     """Return a case's result without the checks, from the cache if only its papers changed."""
     without_papers = trim_case(case, engine.ruling(case).regulation)
-    result = recall(_evaluate_once, engine, without_papers, case.regulasi_bawaan)
+    result = recall(_evaluate_once, engine, without_papers)
     if not case.doubts:
         return result
     return evolve(result, peringatan=(*result.peringatan, *case.doubts))
 
 
 @lru_cache(_KEPT)
-def _evaluate_once(engine: Engine, case: Case, _is_law_unchosen: bool) -> Result:
-    """Return a case's result, and remember it: people fill in many values between two answers.
-
-    Cases that differ only in ``_is_law_unchosen`` are equal, but get other warnings.
-    """
+def _evaluate_once(engine: Engine, case: Case) -> Result:
+    """Return a case's result, and remember it: people fill in many values between two answers."""
     return engine.evaluate(case, perbedaan=True)

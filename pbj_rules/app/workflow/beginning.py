@@ -41,10 +41,7 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     office = session.office()
     office.profile.require_set_up()
     rules = office.pins.validate_current()
-    # A file or a `Case` is read as a program reads it.
-    case = office.engine.read_package(file) if isinstance(file, Mapping) else read_case(office, file).as_typed()
-    if office.engine.applies_office_law and case.regulasi == office.engine.office_law:
-        case = evolve(case, regulasi_bawaan=False)
+    case = office.engine.read_package(read_case(office, file).as_typed())
     with session.open_access(who, "mengisi", write=True, packages=()) as access:
         given = file if isinstance(file, Mapping) else case.to_dict()
         package = store_package(access, session.now(), rules, case, given)

@@ -9,11 +9,8 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.access import require_reason
-from pbj_rules.engine.case.blacklist_entries import Entry
-from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.evaluation.decision_days import list_applicant_checks, view_screening
-from pbj_rules.engine.sanctions.hidden_sanctions import describe_hidden_sanctions, list_hidden_sanctions
 from pbj_rules.engine.sanctions.notices import (
     applicant_warnings,
     describe_source,
@@ -33,7 +30,6 @@ class Screening:
 
     ``bidders``: doubtful entries, each a question of its own. ``outdated``: whether a newer list says something else.
     ``can_be_contested``: the applicant has a certain sanction, and nobody has denied it yet.
-    ``can_add_sanctions``: the package's own list lacks some that a replaced list has.
     """
 
     source: str | None
@@ -42,7 +38,6 @@ class Screening:
     bidders: tuple[Match, ...]
     outdated: bool
     can_be_contested: bool = False
-    can_add_sanctions: bool = False
 
 
 def screen_package(package: Package) -> Screening:
@@ -56,13 +51,10 @@ def screen_package(package: Package) -> Screening:
         warnings += applicant_warnings(case, case.fakta.get(facts[0], ()))
     days = (case.tanggal, case.tanggal) if facts else (start, date.max)
     warnings += [notice.pesan for notice in list_mismatch_notices(case, *days)]
-    hidden = list_hidden_sanctions(package.typed, package.office.current_blacklist)
-    warnings += describe_hidden_sanctions(hidden)
     bidders = () if facts else tuple(one for one in screen_bidders(case) if one.doubt and one.last >= start)
     is_open = bool(facts) and can_be_contested(case) and False not in case.fakta.get(facts[0], ())
     dated = describe_source(source, case.tanggal)
-    can_add = bool(hidden) and not has_excerpt(case)
-    return Screening(dated, tuple(warnings), applicant, bidders, "perubahan" in source, is_open, can_add)
+    return Screening(dated, tuple(warnings), applicant, bidders, "perubahan" in source, is_open)
 
 
 def contest_screening(package: Package, reason: str) -> dict[str, Any]:
@@ -74,28 +66,10 @@ def contest_screening(package: Package, reason: str) -> dict[str, Any]:
 
 
 def reset_screening(package: Package) -> dict[str, Any]:
-    """Return the values that let the current list decide.
-
-    An outdated excerpt is dropped with its answer. An own list keeps its entries, and gains those that it lacks.
-    """
+    """Return the values that let the current list decide. The answer goes, and a package's own entries stay."""
     case = package.case
-    facts = derived_facts(package.regulation, case.sop)
-    if lacking := _list_lacking_entries(package):
-        denials = [f"fakta.{name}" for name in facts if False in case.fakta.get(name, ())]
-        entries = [*(case.daftar_hitam or ()), *lacking]
-        return {"daftar_hitam": written_value(entries), **dict.fromkeys(denials)}
     if "perubahan" not in case.sumber_daftar_hitam:
         return {}
-    answers = (f"fakta.{name}" for name in facts)
-    return dict.fromkeys(("daftar_hitam", "sumber_daftar_hitam", *answers))
-
-
-def _list_lacking_entries(package: Package) -> list[Entry]:
-    """Return the entries that the package's own list hides. Only a host can add to the list that it gave."""
-    if has_excerpt(package.typed):
-        return []
-    entries: list[Entry] = []
-    for sanction in list_hidden_sanctions(package.typed, package.office.current_blacklist):
-        if sanction.entry not in entries:  # one entry may fit two firms
-            entries.append(sanction.entry)
-    return entries
+    answers = (f"fakta.{name}" for name in derived_facts(package.regulation, case.sop))
+    outdated = ("daftar_hitam", "sumber_daftar_hitam") if has_excerpt(case) else ("sumber_daftar_hitam.sidik_pemohon",)
+    return dict.fromkeys((*outdated, *answers))

@@ -11,7 +11,7 @@ from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.errors import PbjError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.parts import OfficeParts
-from pbj_rules.office.registers import has_store
+from pbj_rules.office.store_questions import has_store
 
 __all__ = ["find_used_laws"]
 

@@ -28,7 +28,7 @@ __all__ = [
 # How the pieces of a number look that differ from paper to paper.
 _LOOKS: Final = {"urut": ".+?", "pokja": "[^/]+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
 _GROUP: Final = "{pokja}"
-_GROUP_WITH_SEPARATOR: Final = re.compile(r"[-/.]\{pokja\}|\{pokja\}[-/.]?")
+_UNIT: Final = "{perangkat_daerah}"
 # They stand for every day and running number. No pattern has such digits of its own.
 _ANY_DAY: Final = date(9876, 1, 1)
 _ANY_NUMBER: Final = "9876543210"
@@ -170,16 +170,17 @@ def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True, gro
     pattern = _choose_pattern(profile, paper, owner)
     is_own = unit in ("", profile.kantor.nama)
     names = (profile.nomor.unit or profile.kantor.nama,) if is_own else (owner.nama, *owner.alias) if owner else (unit,)
-    is_borrowed = not is_own and not (owner and owner.pola_nomor) and "{unit}" not in pattern
-    if (
-        marked
-        and is_borrowed
-        and not profile.nomor_menurut_pola
-        and paper in profile.templates.definitions.numbers.with_unit
-    ):
-        pattern = re.sub(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)", "/{unit}", pattern, count=1)
-    pattern = pattern.replace(_GROUP, group) if group else _GROUP_WITH_SEPARATOR.sub("", pattern)
+    pattern = _fill_optional(pattern, _UNIT, "{unit}" if marked and not is_own else "")
+    pattern = _fill_optional(pattern, _GROUP, group)
     return [text for text in re.split(r"(\{[^{}]*\})", pattern.replace("{unit}", _mark_unit(names))) if text]
+
+
+def _fill_optional(pattern: str, placeholder: str, text: str) -> str:
+    """Return a pattern with a text in a placeholder's stead. Without one, a separator beside it goes too."""
+    if text:
+        return pattern.replace(placeholder, text)
+    name = re.escape(placeholder)
+    return re.sub(rf"[-/.]{name}|{name}[-/.]?", "", pattern)
 
 
 def _mark_unit(names: Sequence[str]) -> str:

@@ -10,13 +10,10 @@ from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS
-from pbj_rules.errors import InputError, OfficeError
+from pbj_rules.errors import blame_office
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.places import value_at
-from pbj_rules.inputs.shapes import Flag
 from pbj_rules.runtime.cache import get_or_build, make_key
-from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.zones import ZONES
 
@@ -40,23 +37,15 @@ def choose_zone(office_zone: str | None, entries: Mapping[str, Any]) -> str | No
     return stated if stated in ZONES else office_zone
 
 
-def read_zone_and_law(profile: Path) -> tuple[str | None, str | None, bool]:
-    """Return a profile's zone, its law, and whether that is for programs too, without validating the rest.
+def read_zone_and_law(profile: Path) -> tuple[str | None, str | None]:
+    """Return a profile's zone and its law, without validating the rest. Raises OfficeError."""
 
-    Raises OfficeError.
-    """
-
-    def read() -> tuple[str | None, str | None, bool]:
-        try:
+    def read() -> tuple[str | None, str | None]:
+        with blame_office():
             node = read_file(profile, cached=True)
-        except InputError as error:
-            if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
-                raise OfficeError(error.problems) from None
-            return None, None, _may_bind_programs(profile)  # reading the profile itself reports it
         keys = node.value if isinstance(node.value, dict) else {}
         law = keys.get("regulasi", Node(None)).value
-        is_for_programs = Flag.meant(keys.get(FOR_PROGRAMS, Node(None)).value)
-        return _find_zone(node), str(law) if law else None, bool(is_for_programs)
+        return _find_zone(node), str(law).strip() if law else None
 
     return get_or_build(make_key([ZONE.encode(), profile, default_profile().with_name("penyiapan.yaml")]), read)
 
@@ -67,13 +56,6 @@ def complete_zone(profile: Node, *, is_printed: bool) -> Node:
         return profile
     profile = _set_default(profile, (ZONE,), zone)
     return _set_default(profile, locate_printed_zone(), zone) if is_printed else profile
-
-
-def _may_bind_programs(profile: Path) -> bool:
-    """Return whether a profile that cannot be parsed has the key for programs outside its comment lines."""
-    # Later in a line, a `#` may be part of a value. An error is then safer than another law.
-    lines = [line for line in read_whole(profile).splitlines() if not line.lstrip().startswith(b"#")]
-    return any(FOR_PROGRAMS.encode() in line for line in lines)
 
 
 def _find_zone(profile: Node) -> str | None:

@@ -70,6 +70,7 @@ SOURCE: Final = Given(
         "jumlah": Field(_COUNT, False, "jumlah entri seluruh daftar"),
         "tak_terbaca": Field(_COUNT, False, "jumlah baris daftar yang tidak terbaca"),
         "sidik_penyedia": Field(LINE, False, "diisi program: untuk siapa dan hari apa entri dikutip"),
+        "sidik_pemohon": Field(LINE, False, "diisi program: siapa yang diputus dengan daftar kasus sendiri"),
         "sidik_entri": Field(LINE, False, "diisi program: entri yang dikutip"),
         "hari_cek": Field(TupleOf(Day()), False, "diisi program: hari setiap pemeriksaan, bila bukan tanggal kasus"),
         "terdahulu": Field(TupleOf(_EARLIER_LIST), False, "diisi program: pemeriksaan dengan daftar sebelumnya"),

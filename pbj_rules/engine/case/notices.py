@@ -6,11 +6,12 @@ from typing import Final, NamedTuple
 
 LAW: Final = "regulasi"
 BLACKLIST: Final = "daftar_hitam"
-OFFICE_LAW: Final = "hukum-kantor"
 DOUBTFUL_CALCULATION: Final = "hitungan-diragukan"  # its place is the id of a row
 AMBIGUOUS_VALUE: Final = "nilai-bermakna-ganda"
 DOUBTFUL_MATCH: Final = "daftar-hitam-ragu"
 CHANGED_LIST: Final = "daftar-hitam-berubah"
+STALE_LIST: Final = "daftar-hitam-usang"
+UNREAD_ROWS: Final = "daftar-hitam-tak-terbaca"
 
 
 class Notice(NamedTuple):

@@ -1,8 +1,8 @@
 """Gives a case the entries of a shared list that concern its firms.
 
 The excerpt is part of the case, so evaluation stays pure and a stored case keeps what it was decided on. It is taken
-anew at each reading until a decision rests on it; after that a newer list only adds a warning, until the firm
-is checked again or on another day.
+anew at each reading until a decision rests on it; after that a newer list that says something else stops its
+papers, until the firm is checked again.
 """
 
 from __future__ import annotations
@@ -42,13 +42,17 @@ def derived_facts(regulation: Regulation, sop: str) -> list[str]:
 
 
 def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulation) -> Case:
-    """The case with its excerpt of the shared list. One that brings its own list keeps it."""
+    """The case with its excerpt of the shared list. One that brings its own list gets that after its entries."""
     source = case.sumber_daftar_hitam
     if not has_excerpt(case):
-        if blacklist is None or case.daftar_hitam is not None:
+        if blacklist is None:
             return case
+        is_empty = not case.daftar_hitam and not source and bool(blacklist.source.get("jumlah"))
+        if case.daftar_hitam is not None and not is_empty:
+            return _extend_own_list(case, blacklist, regulation)
     elif case.daftar_hitam and source.get("sidik_entri") != _digest(case.daftar_hitam):
-        return evolve(case, sumber_daftar_hitam={})  # somebody edited the entries: now the list is their own
+        # Somebody edited the entries: now the list is their own.
+        return attach_excerpt(evolve(case, sumber_daftar_hitam={}), blacklist, regulation)
     elif _is_intact(case):
         if blacklist is None:
             return case
@@ -57,6 +61,22 @@ def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulati
     if blacklist is None or not (case.penyedia or derived_facts(regulation, case.sop)):
         return evolve(case, daftar_hitam=None, sumber_daftar_hitam={})
     return _note_days(_take_excerpt(case, blacklist), regulation)
+
+
+def _extend_own_list(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:
+    """Add the shared entries, unless they would reverse what a stored package has decided."""
+    source = dict(case.sumber_daftar_hitam)
+    source.pop("perubahan", None)
+    decided_for = source.pop("sidik_pemohon", None)
+    entries = blacklist.add_to(case.daftar_hitam or (), case.penyedia)
+    current = evolve(case, daftar_hitam=entries, sumber_daftar_hitam=source)
+    if decided_for != _firms_digest(case.penyedia, case.tanggal) or entries == case.daftar_hitam:
+        return current
+    last_check = _list_checks(case, regulation)[-1]
+    changes = tuple(_changes(last_check, evolve(current, tanggal=last_check.tanggal)))
+    if not changes:
+        return current
+    return evolve(case, sumber_daftar_hitam={**source, "sidik_pemohon": decided_for, "perubahan": changes})
 
 
 def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:
@@ -116,13 +136,16 @@ def _list_checks(case: Case, regulation: Regulation) -> list[Case]:
 
 
 def protect_answer(stored: Mapping[str, Any], regulation: Regulation) -> Mapping[str, Any]:
-    """A stored case file, marked as decided if it was answered without a list: a later one must not refuse it."""
-    if "daftar_hitam" in stored or "sumber_daftar_hitam" in stored:
+    """A stored case file, marked as decided if that was without the shared list: a later one must not refuse it."""
+    source, facts = stored.get("sumber_daftar_hitam", {}), derived_facts(regulation, stored["sop"])
+    if not facts or "sidik_penyedia" in source:
         return stored
-    if not any(name in stored.get("fakta", {}) for name in derived_facts(regulation, stored["sop"])):
+    firms = _firms_digest(stored.get("penyedia", ()), stored["tanggal"])
+    if "daftar_hitam" in stored:
+        return {**stored, "sumber_daftar_hitam": {**source, "sidik_pemohon": firms}}
+    if source or not any(name in stored.get("fakta", {}) for name in facts):
         return stored
-    marks = {"sidik_penyedia": _firms_digest(stored.get("penyedia", ()), stored["tanggal"])}
-    return {**stored, "sumber_daftar_hitam": {**marks, "sidik_entri": _digest(None)}}
+    return {**stored, "sumber_daftar_hitam": {"sidik_penyedia": firms, "sidik_entri": _digest(None)}}
 
 
 def _take_excerpt(case: Case, blacklist: Blacklist) -> Case:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Final
 
@@ -16,14 +16,12 @@ from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
 
 __all__ = [
-    "FOR_PROGRAMS", "IN_FORCE", "Ruling", "describe_discarded", "describe_open_transition", "describe_unchosen_law",
-    "law_in_force", "list_lapses", "out_of_force",
+    "IN_FORCE", "Ruling", "describe_discarded", "describe_open_transition", "law_in_force", "list_lapses",
+    "out_of_force",
 ]  # fmt: skip
 
 # What a case names in place of a regulation.
 IN_FORCE: Final = "berlaku"
-# The key of a profile that gives its law to every case that names none.
-FOR_PROGRAMS: Final = "regulasi_untuk_program"
 
 
 @frozen
@@ -74,28 +72,6 @@ def describe_discarded(own: Regulation) -> str:
         f"aturan kantor `{own.id}` tidak dipakai: `regulasi: {IN_FORCE}` melapiskan hukum nasional pada peraturan "
         f"bawaan. Tulis `regulasi: {own.id}`; atau tulis `dasar: {DEFAULT_REGULATION}` dalam aturan/{HEAD_NAME}, dan "
         "sisakan hanya yang berbeda"
-    )
-
-
-def describe_unchosen_law(
-    applied: str, office_law: str, decided: Collection[str], asked: Collection[str], *, is_applied: bool = False
-) -> str:
-    """Return the warning for a case that chose no law; empty if the office's law would make no difference.
-
-    ``decided``: the decisions that it takes otherwise. ``asked``: those, and the facts, for which it needs more.
-    ``is_applied``: new cases get the office's law, so this one was saved or issued before.
-    """
-    effects = []
-    if decided:
-        effects.append("memutus lain tentang " + ", ".join(f"`{name}`" for name in decided))
-    if asked:
-        effects.append("masih menanyakan " + ", ".join(f"`{name}`" for name in asked))
-    if not effects:
-        return ""
-    for_all = "" if is_applied else f", atau `{FOR_PROGRAMS}: ya` dalam profil untuk semua kasus baru"
-    return (
-        f"kasus ini tidak memilih peraturan, jadi diputus menurut `{applied}`; peraturan dalam profil kantor "
-        f"{', dan '.join(effects)}. Untuk mengikuti profil, tulis `regulasi: {office_law}` dalam kasus{for_all}"
     )
 
 

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any, Final
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import BLACKLIST, CHANGED_LIST, DOUBTFUL_MATCH, Notice
+from pbj_rules.engine.case.notices import BLACKLIST, CHANGED_LIST, DOUBTFUL_MATCH, STALE_LIST, UNREAD_ROWS, Notice
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant, screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
@@ -45,10 +45,10 @@ def list_gaps(source: Mapping[str, Any], day: date) -> Iterator[Notice]:
         yield Notice("daftar-hitam-kosong", "daftar hitam kosong: tidak ada entri yang dibandingkan", BLACKLIST)
     if _stale_days(source, day):
         text = f"daftar hitam usang ({describe_source(source, day)}): sanksi sesudahnya tidak terperiksa"
-        yield Notice("daftar-hitam-usang", text, BLACKLIST)
+        yield Notice(STALE_LIST, text, BLACKLIST)
     if source.get("tak_terbaca"):
         text = f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
-        yield Notice("daftar-hitam-tak-terbaca", text, BLACKLIST)
+        yield Notice(UNREAD_ROWS, text, BLACKLIST)
     for change in source.get("perubahan", ()):
         yield Notice(CHANGED_LIST, change, BLACKLIST)
 

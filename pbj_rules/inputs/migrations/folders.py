@@ -40,12 +40,13 @@ class Upgrade:
     backup: Path | None
 
 
-def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None]) -> Upgrade:
+def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None], plan: Plan | None = None) -> Upgrade:
     """Upgrade a folder in place; a layer takes the folders beneath it along.
 
     ``validate`` gets an upgraded copy and raises InputError to refuse it. After any error the folder is unchanged.
+    ``plan``: further changes, which the caller has worked out.
     """
-    folder, plan = folder.resolve(), Plan()
+    folder, plan = folder.resolve(), plan or Plan()
     with _refuse_malformed(folder):
         roots = [*_list_beneath(folder), folder]
         {"kantor": _plan_office, "aturan": _plan_rules, "templat": migrate_templates}[kind](plan, folder)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from pbj_rules.errors import MissingStoreError
+from pbj_rules.errors import InputError, MissingStoreError
 from pbj_rules.office.case_drafting.planning import plan_case
 from pbj_rules.runtime.tracking import Memo, Recall
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -46,13 +46,20 @@ class CaseDrafting:
 
         if not self.opens_store:
             return self.office.stated_profile
-        profile = self.office.profile
+        profile = self._read_series_profile()
         units, name = profile.perangkat_daerah, profile.defaults.find_unit(self.typed.paket)
         if self.office.folder is None or not name or name in units:
             return profile
         if (unit := units.get(self._read_former_names().get(fold_name(name), ""))) is None:
             return profile
         return evolve(profile, perangkat_daerah={**units, unit.nama: evolve(unit, alias=(*unit.alias, name))})
+
+    def _read_series_profile(self) -> Profile:
+        """An outage stops no draft."""
+        try:
+            return self.office.series_profile
+        except InputError:
+            return self.office.profile
 
     def _read_former_names(self) -> Mapping[str, str]:
         """A lost store stops no draft, which warns of it."""

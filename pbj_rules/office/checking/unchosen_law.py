@@ -21,8 +21,8 @@ _SETTING_HOLDS: Final = "Setelan lokal tetap berlaku pada kedua pilihan"
 
 
 def is_law_unchosen(engine: Engine, case: Case) -> bool:
-    """Return whether neither a case nor its office's profile names a law."""
-    return case.regulasi_bawaan and case.regulasi == engine.regulation.id and engine.office_law is None
+    """Return whether a case follows the default law, which neither it nor its office's profile names."""
+    return case.regulasi_bawaan and case.regulasi == engine.regulation.id != engine.office_law
 
 
 def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> list[str]:
@@ -31,8 +31,10 @@ def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> lis
         return []
     national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
     setting = _describe_setting(office.engine, case, difference)
+    # A case that was saved or issued before its office chose a law stays under the default.
+    silent = "Kasus dan profil" if office.engine.office_law is None else "Kasus ini"
     return [
-        f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
+        f"{silent} tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
         f"`{case.regulasi}`; hukum nasional yang berlaku {national} ({difference.pasal}). {setting}"
         f"Pilihlah: `{LAW}: {IN_FORCE}` atau `{LAW}: {case.regulasi}`"
     ]

@@ -21,7 +21,6 @@ from pbj_rules.documents.papers.profile_lists import list_shipped_codes
 from pbj_rules.documents.papers.sources import load_defaults
 from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.engine.case.terms import TEAM, Post, list_people
-from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.office.profile_file import apply_patch
@@ -94,9 +93,7 @@ def show_office(request: Request, who: Asking) -> Response:
 @ROUTES.post("/kantor/hukum")
 def submit_default_law(request: Request, form: Sent) -> Response:
     desk = desk_of(request)
-    patch: dict[str, object] = {"regulasi": form["regulasi"]}
-    if desk.office().profile.regulasi is None:  # the first choice completes the set-up
-        patch[FOR_PROGRAMS] = True
+    patch = {"regulasi": form["regulasi"]}
     return _submit(request, "kantor", form, lambda: desk.settings.change(patch))
 
 

@@ -22,11 +22,11 @@ def find_own_parameters(subject: Subject) -> Iterator[Doubt]:
 
 
 def find_other_law(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt if the case names another law than its office's, and has issued nothing under it."""
+    """Yield a doubt if the case follows another law than its office's, and has issued nothing under it."""
     view = subject.binding.prepared
     case, engine = view.typed, view.office.engine
     issued_under = {paper.values.law if paper.values else "" for paper in subject.binding.issued}
-    if case.regulasi_bawaan or not subject.new or not issued_under.isdisjoint(("", case.regulasi)):
+    if not subject.new or not issued_under.isdisjoint(("", case.regulasi)):
         return
     usual = engine.find_office_law(case)
     if usual is not None and usual.id != view.regulation.id:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
 from attrs import evolve
 
@@ -10,13 +11,18 @@ from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.kept_papers import CASE_CHANGED, REVERSED
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE
+from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE, CHANGED_LIST, STALE_LIST, UNREAD_ROWS
 from pbj_rules.engine.case.reasons import name_question
+from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.issuing.case_warnings import list_case_warnings
 from pbj_rules.office.issuing.conflicts import describe_overruled
 from pbj_rules.office.issuing.doubts import FOLLOWS_ISSUED, Candidate, Doubt, Subject
 from pbj_rules.office.issuing.winner_changes import describe_changed_list
+
+_CHECK_AGAIN: Final = (
+    "tekan “Periksa ulang” di halaman paket, atau hapus `sumber_daftar_hitam` dan jawaban tentang daftar hitam"
+)
 
 
 def find_case_warnings(subject: Subject) -> Iterator[Doubt]:
@@ -30,8 +36,18 @@ def find_case_warnings(subject: Subject) -> Iterator[Doubt]:
             yield from (Doubt.of(warning, paper.name) for warning in _warn_uncorrected_citations(paper, subject))
         for warning in list_case_warnings(subject.get_view(paper), paper.made, paper.sources):
             doubt = Doubt.of(evolve(warning, is_noted=False), paper.name)
-            is_judged = paper in new and not _is_lost_in_saving(subject, warning)
+            if warning.kode == CHANGED_LIST:
+                doubt = evolve(doubt, remedy=_CHECK_AGAIN)
+            is_judged = paper in new and not _is_lost_in_saving(subject, warning) and not _is_upkeep(subject, warning)
             yield doubt if is_judged else evolve(doubt, level=Level.NOTE)
+
+
+def _is_upkeep(subject: Subject, warning: Peringatan) -> bool:
+    """Return whether a gap in the blacklist is only noted, as no firm is certified or preferred to others."""
+    view = subject.binding.prepared
+    if warning.kode not in (STALE_LIST, UNREAD_ROWS):
+        return False
+    return len(view.typed.penyedia) < 2 and not derived_facts(view.regulation, view.typed.sop)
 
 
 def _is_lost_in_saving(subject: Subject, warning: Peringatan) -> bool:
