@@ -140,7 +140,7 @@ AWARD = {
             },
         },
     ],
-    "daftar_hitam": [],  # blacklist entries, as in BLACKLIST; [] says that you looked and found none
+    "daftar_hitam": [],  # your blacklist's entries, as in BLACKLIST; the office's imported list counts too
     "isian": {
         "sk-pokja": {"nomor": "027/88/SK/2026", "tanggal": date(2026, 2, 23)},
         "dok-pemilihan": {"nomor": "90/PP3/2026", "tanggal": date(2026, 2, 27)},  # tender documents
@@ -170,7 +170,7 @@ BLACKLIST = {
             "wakil": {"nama": "Sari Contoh", "jabatan": "Direktur"},  # who represents the firm
         },
     ],
-    "daftar_hitam": [  # your blacklist, with any number of firms; without this key, the office's imported list
+    "daftar_hitam": [  # your blacklist, with any number of firms; it adds to the office's imported list
         {
             "nama": "CV Contoh Rimba",
             "npwp": "00.444.555.6-735.000",

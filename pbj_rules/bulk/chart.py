@@ -31,8 +31,8 @@ _FAILED: Final = "#b3261e"
 _ENDS: Final = {"selesai": INK, "menunggu jawaban": "#5b9bd5", "dikembalikan": "#c8720a", "tidak terbaca": GREY}
 
 
-def report_chart(report: Report, source: str) -> bytes:
-    """The picture as an SVG document. ``source``: where the packages come from."""
+def report_chart(report: Report, source: str, origin: str = "") -> bytes:
+    """The picture as an SVG document. ``source``: where the packages come from; ``origin``: see `name_origin`."""
     frequent = sorted(report.keputusan, key=lambda one: -one.jumlah)[:_MOST_DECISIONS]
     decisions = [one for one in report.keputusan if one in frequent]
     half = -(-len(decisions) // 2)
@@ -52,6 +52,7 @@ def report_chart(report: Report, source: str) -> bytes:
         page.words(_LEFT, below + 8, "Keputusan", 16, INK, bold=True)
     for at, decision in enumerate(decisions):
         _decision(page, _LEFT + at // half * _RIGHT, below + 24 + at % half * _ROW, decision)
+    page.add("metadata", text=origin)
     return page.drawn()
 
 

@@ -23,10 +23,11 @@ _GROUP: Final = {"Kelompok": 12, "Kode rekening": 24, "Jumlah kelompok": 18, "Ba
 _UNIT: Final = {"Perangkat daerah": 56, "Paket": 10, "Pagu": 20, **{one.label: 14 for one in Verdict}}
 
 
-def build_plan_workbook(ledger: PlanLedger, title: str, account: Iterable[str]) -> bytes:
-    """``account``: what the reader says of the input."""
+def build_plan_workbook(ledger: PlanLedger, title: str, account: Iterable[str], origin: str = "") -> bytes:
+    """``account``: what the reader says of the input. ``origin``: see `name_origin`."""
     book = Workbook(write_only=True)
     book.properties.creator = "pbj-rules"
+    book.properties.identifier = origin
     write_sheet(book, "Ringkasan", {"Hal": 40, "Keterangan": 110, "Jumlah": 12}, _summarize(ledger, title, account))
     units = ((one.name, sum(one.counts), one.budget, *one.counts, one.groups) for one in ledger.list_units())
     write_sheet(book, "Per perangkat daerah", _UNIT | {"Pertanyaan pemecahan": 14}, units)

@@ -73,6 +73,7 @@ def report_of(counts: Counts, task: Task) -> Report:
 
     ends = [*_within(counts, ("status",), _ended), ("tidak terbaca", counts["kesalahan",])]
     decided = [one[1] for one in counts if one[0] == "keputusan" and len(one) == 2]
+    is_checked = task.pemeriksaan or counts["pemeriksaan",]  # a case with a sanctioned bidder always is
     return Report(
         sum(number for _, number in ends),
         tuple(sorted(filter(lambda one: one[1], ends), key=lambda one: -one[1])),
@@ -81,7 +82,7 @@ def report_of(counts: Counts, task: Task) -> Report:
             for name in sorted(decided, key=[*titles, *decided].index)
         ),
         (
-            *([finding("Isinya saling bertentangan", "pemeriksaan")] if task.pemeriksaan else ()),
+            *([finding("Isinya saling bertentangan", "pemeriksaan")] if is_checked else ()),
             *([finding("Diputus lain oleh hukum nasional", "perbedaan", said=otherwise)] if task.perbedaan else ()),
             *([finding("Menunggu jawaban", "menunggu", said=asked)] if counts["menunggu",] else ()),
             *([finding("Tidak terbaca", "kesalahan", said=wrong)] if counts["kesalahan",] else ()),

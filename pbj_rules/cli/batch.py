@@ -21,6 +21,7 @@ from rich.table import Table
 from pbj_rules.bulk.case_rows import parse_convention
 from pbj_rules.bulk.case_table import REFUSAL, CaseTable
 from pbj_rules.bulk.chart import report_chart
+from pbj_rules.bulk.origins import name_origin, require_own_results
 from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rules import load_plan_rules
 from pbj_rules.bulk.report import Report, report_of, share
@@ -99,10 +100,12 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     picture = Path(options.out).with_suffix(".svg")
     require_usable_path(Path(options.out))
     require_closed(dict.fromkeys((Path(options.out), book or picture)))  # before the work, which may take hours
+    origin = name_origin(Path(options.input), Path(options.out))
+    require_own_results(list(dict.fromkeys((Path(options.out), book or picture))), origin)
     task = _task(options, office, defaults)
     target.parent.mkdir(parents=True, exist_ok=True)
     if book:
-        return _check_plan(task, options, target, book)
+        return _check_plan(task, options, target, book, origin)
     with Unfinished.opened(target, task.key) as file, Workers.called(options.proses, take, task) as workers:
         try:
             counts = _write_lines(task, file, workers)
@@ -114,7 +117,7 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
         if not file.lines:  # an empty input must not replace earlier results
             raise _nothing_read(task, "periksa apakah masukannya berisi kasus")
         report = report_of(counts, task)
-        chart = report_chart(report, task.source.path.resolve().name)
+        chart = report_chart(report, task.source.path.resolve().name, origin)
         write_files([(picture, chart)], when_staged=partial(file.finish, target))
     _show(report, screen())
     print(f"ditulis: {options.out}\nditulis: {picture}")
@@ -148,7 +151,7 @@ def _name_workbook(options: argparse.Namespace) -> Path:
     return out
 
 
-def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Path) -> int:
+def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Path, origin: str) -> int:
     """Judge a year's plan, and write its workbook, and its lines if they are asked for."""
     day = f" menurut hukum pada {task.defaults['tanggal']}" if "tanggal" in task.defaults else ""
     title = f"Rencana {printable(task.source.path.name)}{day}"
@@ -169,7 +172,7 @@ def _check_plan(task: Task, options: argparse.Namespace, target: Path, book: Pat
             from pbj_rules.bulk.plan_workbook import build_plan_workbook
 
             account = task.source.account.lines() if isinstance(task.source, CaseTable) else ()
-            write_files([(book, build_plan_workbook(ledger, title, account))])
+            write_files([(book, build_plan_workbook(ledger, title, account, origin))])
             print(f"ditulis: {book}")
         else:
             print(explain_missing_extra("buku kerja", "openpyxl", "xlsx"), file=sys.stderr)

@@ -46,8 +46,6 @@ def run(options: argparse.Namespace, office: OfficeParts) -> int:
     engine = (
         office.engine if options.rules is None else office.with_papers(Engine.from_directory(rules_of(options.rules)))
     )
-    if not options.folders:  # the samples' answers are for the default law
-        engine = engine.under(engine.regulation.id)
     checking = Office(office.using(engine=engine))
     tried: dict[Path, Tried] = {}
     problems: list[Problem] = []

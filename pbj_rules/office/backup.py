@@ -46,6 +46,7 @@ from pbj_rules.runtime.files import open_scratch, publish_file, write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
+from pbj_rules.runtime.store_marks import MOVED_TO
 from pbj_rules.store import Store
 from pbj_rules.store.attachments import ATTACHMENTS
 from pbj_rules.store.backup_file import Backup, open_backup, refuse_backup, sum_contents, write_backup
@@ -54,7 +55,7 @@ from pbj_rules.store.copying import clear_tables, copy_tables, count_rows
 from pbj_rules.store.counting.listing import SeriesListing
 from pbj_rules.store.events import LIBRARY, EventLog
 from pbj_rules.store.faults import missing_store
-from pbj_rules.store.marks import MOVED_TO, put_mark
+from pbj_rules.store.marks import put_mark
 from pbj_rules.store.number_doubts import record_restore
 from pbj_rules.store.series import Series
 from pbj_rules.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
@@ -273,7 +274,7 @@ def _log_backup(store: Store, who: str, when: datetime, file: Path, key: Credent
             with store.writing(()) as kept:
                 kept.events.add("cadangan", who, when, None, {"berkas": _join([file.name])}, key=key)
     except StoreUnavailableError as error:
-        logging.getLogger("pbj_rules").warning("Cadangan oleh %s tidak tercatat dalam catatan peristiwa.", who)
+        logging.getLogger("pbj_rules").warning("Cadangan ini tidak tercatat dalam catatan peristiwa.")
         return [f"Cadangan ini utuh, tetapi kantor tidak dapat menyimpan: {error.problems[0].message}."]
     return []
 

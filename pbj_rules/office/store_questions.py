@@ -15,7 +15,7 @@ from pbj_rules.office.layout import LOCATION, STORE, uses_own_file
 if TYPE_CHECKING:
     from pbj_rules.office.parts import OfficeParts
 
-__all__ = ["has_earlier_series", "has_store", "may_know"]
+__all__ = ["has_mark", "has_store", "may_know"]
 
 
 def has_store(office: OfficeParts) -> bool:
@@ -31,14 +31,14 @@ def may_know(office: OfficeParts, name: str) -> bool:
     return _may_find(office, query, [name])
 
 
-def has_earlier_series(office: OfficeParts) -> bool:
-    """Return whether a release up to 0.11.0 began the store's series. Raises InputError."""
-    if not _may_find(office, "SELECT 1 FROM tanda LIMIT 1", []):
+def has_mark(office: OfficeParts, name: str) -> bool:
+    """Return whether the store has one of the marks of `store.marks`. Raises InputError."""
+    if not _may_find(office, "SELECT 1 FROM tanda WHERE nama = ?", [name]):
         return False
-    from pbj_rules.store.marks import EARLIER_SERIES, find_mark
+    from pbj_rules.store.marks import find_mark
 
     with office.store.inspecting() as kept:
-        return find_mark(kept.connection, EARLIER_SERIES) is not None
+        return find_mark(kept.connection, name) is not None
 
 
 def _may_find(office: OfficeParts, query: str, values: Sequence[str]) -> bool:

@@ -13,6 +13,7 @@ from pbj_rules.documents.finals.records import Record
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.ooxml.seal import SEAL_PART, have_same_words, read_seal
+from pbj_rules.documents.ooxml.watermarks import DRAFT, find_watermark
 from pbj_rules.documents.ooxml.wording import likeness, paragraphs_in
 from pbj_rules.documents.papers.letters import find_successor
 from pbj_rules.review.approval.clean_copy import paper_under_review
@@ -95,10 +96,11 @@ class Verifier:
             return _add_reason(found, "lembar tinjauan bukan naskah terbit, jadi tidak tercatat di kantor")
         is_intact = sealed.putusan != "berubah"
         in_review = is_intact and paper_under_review(opened) is not opened  # it bears the code of its paper
-        is_draft = in_review or (is_intact and _BLANK in opened.parts.get(opened.body, b""))
+        is_marked = is_intact and find_watermark(opened.parts) == DRAFT  # it may have the words of an issued paper
+        is_draft = in_review or is_marked or (is_intact and _BLANK in opened.parts.get(opened.body, b""))
         with self.store.reading() as kept:
             lookup = Lookup(kept.numbers, read_property(opened.parts, "subject"))
-            best = None if in_review else _find_original(lookup, opened, sealed, is_draft=is_draft)
+            best = None if in_review or is_marked else _find_original(lookup, opened, sealed, is_draft=is_draft)
             incomplete = best is None and bool(sealed.naskah) and lookup.lacks_papers()
         if best is not None:
             found = self._describe(opened.name, best)
@@ -143,11 +145,11 @@ class Verifier:
 
 
 def verify_recorded(file: str | PathLike[str] | bytes, records: Sequence[Record]) -> Verification | None:
-    """Compare a file with the host's record that bears its code; None if there is none, or it is a review draft."""
+    """Compare a file with the host's record that bears its code; None if there is none, or it is a draft."""
     opened = open_paper(file)
     with refuse_broken_xml(opened.name):
         sealed = verify_opened(opened)
-        if sealed.naskah == SHEET or paper_under_review(opened) is not opened:
+        if sealed.naskah == SHEET or find_watermark(opened.parts) == DRAFT:
             return None
         lines = list(paragraphs_in(opened))
         codes = {sealed.kode, *CODE.findall(" ".join(lines))}
@@ -161,7 +163,7 @@ def verify_recorded(file: str | PathLike[str] | bytes, records: Sequence[Record]
 
 
 def _add_reason(found: Verification, reason: str) -> Verification:
-    return evolve(found, alasan=(reason, *found.alasan))
+    return evolve(found, alasan=tuple(dict.fromkeys((reason, *found.alasan))))
 
 
 def _find_original(lookup: Lookup, file: OpenedPaper, sealed: Verification, *, is_draft: bool) -> _Comparison | None:

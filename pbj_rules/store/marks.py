@@ -4,17 +4,22 @@ from __future__ import annotations
 
 from typing import Final
 
-from sqlalchemy import Column, Connection, Table, Text, delete, insert, select
+from sqlalchemy import Column, Connection, Integer, Table, Text, delete, insert, select
 
 from pbj_rules.errors import OfficeError
+from pbj_rules.runtime.store_marks import MOVED_TO
 from pbj_rules.store.tables import TABLES
 
-__all__ = ["EARLIER_SERIES", "MOVED_TO", "find_mark", "put_mark", "require_in_use"]
+__all__ = ["find_mark", "put_mark", "require_in_use"]
 
-EARLIER_SERIES: Final = "deret-lama"  # a release up to 0.11.0 began its series
-MOVED_TO: Final = "pindah-ke"  # the store in which its office went on
-
-_MARKS: Final = Table("tanda", TABLES, Column("nama", Text, primary_key=True), Column("nilai", Text, nullable=False))
+# A name may repeat, as two writers may set one mark at once.
+_MARKS: Final = Table(
+    "tanda",
+    TABLES,
+    Column("id", Integer, primary_key=True),
+    Column("nama", Text, nullable=False),
+    Column("nilai", Text, nullable=False),
+)
 
 
 def find_mark(connection: Connection, name: str) -> str | None:
@@ -25,6 +30,8 @@ def find_mark(connection: Connection, name: str) -> str | None:
 
 def put_mark(connection: Connection, name: str, value: str | None) -> None:
     """Set a mark, or remove it with None."""
+    if find_mark(connection, name) == value:
+        return
     connection.execute(delete(_MARKS).where(_MARKS.c.nama == name))
     if value is not None:
         connection.execute(insert(_MARKS).values(nama=name, nilai=value))

@@ -10,9 +10,10 @@ from sqlalchemy import Connection, delete, insert, inspect, select
 from sqlalchemy.schema import CreateColumn
 
 from pbj_rules.documents.papers.letters import Package
+from pbj_rules.runtime.store_marks import EARLIER_SERIES, OWN_LETTERHEAD
 from pbj_rules.store.copying import advance_sequence
 from pbj_rules.store.faults import newer_store, not_a_store
-from pbj_rules.store.marks import EARLIER_SERIES, put_mark
+from pbj_rules.store.marks import put_mark
 from pbj_rules.store.numbers import Numbering
 from pbj_rules.store.package_list.listing import Listing
 from pbj_rules.store.package_list.listing_tables import TOTALS
@@ -23,6 +24,7 @@ from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, STARTS, TABLES, VERS
 __all__ = ["STEPS", "extend_tables", "is_current", "upgrade"]
 
 _STORED_VERSION: Final = select(LAYOUT.c.versi)
+_LOOKED_AT: Final = 5  # issued papers
 APPLICATION: Final = 0x70626A72  # "pbjr", so that a database of another program is never written to
 
 
@@ -118,10 +120,15 @@ def _migrate_to_12(connection: Connection) -> None:
 
 
 def _migrate_to_13(connection: Connection) -> None:
-    """Remember that its series began while a number could print a unit that its pattern lacked."""
+    """Remember that its series began while a number could print a unit that its pattern lacked, and its letterhead."""
+    from pbj_rules.documents.papers.examples import has_own_letterhead
+
     extend_tables(connection)
     if any(connection.execute(select(table).limit(1)).first() for table in (NUMBERS, STARTS)):
         put_mark(connection, EARLIER_SERIES, "ya")
+    latest = connection.scalars(select(ISSUED.c.isi).order_by(ISSUED.c.id.desc()).limit(_LOOKED_AT)).all()
+    if has_own_letterhead(latest):
+        put_mark(connection, OWN_LETTERHEAD, "ya")
 
 
 def _take_numbers(connection: Connection) -> list[dict[str, Any]]:

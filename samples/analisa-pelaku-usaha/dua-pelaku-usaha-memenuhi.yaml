@@ -1,6 +1,7 @@
 # Lebih dari satu pelaku usaha memenuhi syarat: seperti satu, penetapan daftar dicatat pada baris 7 (tafsir AN-43).
 kasus: dua-pelaku-usaha-memenuhi
 sop: analisa-pelaku-usaha
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -1,6 +1,7 @@
 # Pelaku usaha sudah dipilih (baris 4); berapa yang memenuhi syarat pada baris 5 belum diketahui.
 kasus: hasil-evaluasi-pelaku-usaha-ditunggu
 sop: analisa-pelaku-usaha
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Tidak ada pelaku usaha yang memenuhi syarat, maka PPK mengusulkan perbaikan RUP (baris 6) dengan surat yang dibuat atas permintaan.
 kasus: naskah-usulan-perbaikan-rup
 sop: analisa-pelaku-usaha
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -2,6 +2,7 @@
 # Baris 5 huruf c: "Jika terdapat pelaku usaha yang sesuai dengan syarat-syarat kualifikasi penyedia ..."
 kasus: satu-pelaku-usaha-memenuhi
 sop: analisa-pelaku-usaha
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

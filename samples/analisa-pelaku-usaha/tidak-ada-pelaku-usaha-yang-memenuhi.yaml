@@ -2,6 +2,7 @@
 # Baris 5 huruf d: "Jika tidak ada pelaku usaha yang sesuai dengan syarat-syarat kualifikasi penyedia ..."
 kasus: tidak-ada-pelaku-usaha-yang-memenuhi
 sop: analisa-pelaku-usaha
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Dua kali administrasi serah terima diperbaiki, dan setiap kali diperiksa ulang pada baris 16 (tafsir AN-39).
 kasus: administrasi-diperbaiki-dua-kali
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

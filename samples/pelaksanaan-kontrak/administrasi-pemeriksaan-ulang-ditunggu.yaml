@@ -1,6 +1,7 @@
 # Administrasi sudah diperbaiki (baris 18); hasil pemeriksaan ulangnya pada baris 16 belum ada.
 kasus: administrasi-pemeriksaan-ulang-ditunggu
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -2,6 +2,7 @@
 # Baris 7 huruf b: "Jika tidak tersedia lapor ke PA/KPA"; baris 8: "... dan membatalkan tender/ seleksi".
 kasus: anggaran-tidak-tersedia-dibatalkan
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100005"

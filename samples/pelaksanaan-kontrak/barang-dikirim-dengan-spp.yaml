@@ -2,6 +2,7 @@
 # Baris 10 angka 2: "Penerbitan Surat Perintah Pengiriman (SPP) untuk pengadaan barang".
 kasus: barang-dikirim-dengan-spp
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

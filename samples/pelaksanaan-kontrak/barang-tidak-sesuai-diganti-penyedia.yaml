@@ -2,6 +2,7 @@
 # Baris 12 huruf d: "... maka penyedia diharuskan memperbaiki pekerjaan / barang ..."
 kasus: barang-tidak-sesuai-diganti-penyedia
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -1,6 +1,7 @@
 # Jasa lainnya juga dimulai dengan SPMK (baris 10 angka 1).
 kasus: jasa-lainnya-dimulai-dengan-spmk
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100005"

@@ -1,6 +1,7 @@
 # Kontrak sudah ditandatangani, tetapi tanpa jenis pengadaan baris 10 tidak dapat memilih SPMK atau SPP.
 kasus: jenis-paket-belum-diisi
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -2,6 +2,7 @@
 # terisi. Baris 5 huruf c: "... pokja melaksanakan evaluasi ulang / penawaran ulang / tender ulang".
 kasus: kembali-untuk-evaluasi-ulang
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 
 paket:

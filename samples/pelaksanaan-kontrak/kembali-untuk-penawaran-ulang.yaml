@@ -1,6 +1,7 @@
 # PA/KPA menolak hasil pemilihan dan memerintahkan penawaran ulang (baris 5 huruf c).
 kasus: kembali-untuk-penawaran-ulang
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -1,6 +1,7 @@
 # PA/KPA menolak hasil pemilihan dan memerintahkan tender ulang (baris 5 huruf c).
 kasus: kembali-untuk-tender-ulang
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -2,6 +2,7 @@
 # Jawaban tentang anggaran sudah diisi untuk langkah di depan, tanpa peringatan.
 kasus: keputusan-pa-ditunggu
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -2,6 +2,7 @@
 # jasa lainnya." Paket ini konstruksi.
 kasus: konstruksi-dimulai-dengan-spmk
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -1,6 +1,7 @@
 # Jasa konsultansi juga dimulai dengan SPMK (baris 10 angka 1).
 kasus: konsultansi-dimulai-dengan-spmk
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

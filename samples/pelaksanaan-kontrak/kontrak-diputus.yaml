@@ -1,6 +1,7 @@
 # Pekerjaan saluran yang tertinggal: tiga peringatan tanpa perbaikan, pemberitahuan rencana, lalu pemutusan kontrak.
 kasus: kontrak-diputus
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-05-18
 
 paket:

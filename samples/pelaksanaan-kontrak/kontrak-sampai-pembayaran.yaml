@@ -2,6 +2,7 @@
 # sekali, dalam `isian.kontrak`; jumlah, potongan, pajak, denda, dan sisanya dihitung.
 kasus: kontrak-sampai-pembayaran
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-05-18
 
 paket:

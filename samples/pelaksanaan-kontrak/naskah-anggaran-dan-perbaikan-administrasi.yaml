@@ -2,6 +2,7 @@
 # jawabannya (baris 18) dibuat atas permintaan. Pemeriksaan ulangnya masih ditunggu.
 kasus: naskah-anggaran-dan-perbaikan-administrasi
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-05-18
 
 paket:

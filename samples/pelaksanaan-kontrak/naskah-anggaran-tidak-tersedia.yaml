@@ -1,6 +1,7 @@
 # Anggarannya tidak tersedia (baris 7 huruf b), menurut lembar pengecekan yang dibuat atas permintaan.
 kasus: naskah-anggaran-tidak-tersedia
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-05-18
 
 paket:

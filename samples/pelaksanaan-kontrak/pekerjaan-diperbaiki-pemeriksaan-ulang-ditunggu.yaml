@@ -1,6 +1,7 @@
 # Pekerjaan belum sesuai dan sedang diperbaiki; pemeriksaan keduanya pada baris 12 belum ada.
 kasus: pekerjaan-diperbaiki-pemeriksaan-ulang-ditunggu
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Hasil pemilihan ditolak; pembahasan dengan Pokja pada baris 4 belum berakhir.
 kasus: pembahasan-perselisihan-ditunggu
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -1,6 +1,7 @@
 # SPPBJ sudah terbit; ketersediaan anggaran menurut DPA pada baris 7 belum dicek.
 kasus: pengecekan-dpa-ditunggu
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -2,6 +2,7 @@
 # Baris 4 huruf a: "Jika tercapai kesepakatan maka proses dilanjutkan ke penerbitan SPPBJ".
 kasus: perselisihan-berakhir-sepakat
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -2,6 +2,7 @@
 # Baris 5 huruf d: "Menerima hasil pemilihan penyedia. ..."
 kasus: perselisihan-diputus-pa-menerima
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Tembusan hasil pemilihan sudah diterima; pejabat penandatangan kontrak belum selesai mereviunya (baris 3).
 kasus: reviu-hasil-belum-dijawab
 sop: pelaksanaan-kontrak
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

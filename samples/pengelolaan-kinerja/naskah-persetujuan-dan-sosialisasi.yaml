@@ -2,6 +2,7 @@
 # Kedua persetujuan dan laporan sosialisasinya dibuat atas permintaan.
 kasus: naskah-persetujuan-dan-sosialisasi
 sop: pengelolaan-kinerja
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   rencana_disetujui: true

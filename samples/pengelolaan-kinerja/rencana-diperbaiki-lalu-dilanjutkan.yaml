@@ -2,6 +2,7 @@
 # Baris 18: "Melanjutkan proses tanpa adanya upaya perbaikan".
 kasus: rencana-diperbaiki-lalu-dilanjutkan
 sop: pengelolaan-kinerja
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   rencana_disetujui: [false, true]

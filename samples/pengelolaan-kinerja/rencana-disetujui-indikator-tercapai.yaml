@@ -2,6 +2,7 @@
 # Baris 7: "Menyetujui rencana kinerja untuk dieksekusi"; baris 18 butir ketiga (tafsir AN-11).
 kasus: rencana-disetujui-indikator-tercapai
 sop: pengelolaan-kinerja
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   rencana_disetujui: true

@@ -2,6 +2,7 @@
 # kunjungan.
 kasus: eskalasi-dua-kali
 sop: pengelolaan-risiko
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   risiko_perlu_ditangani: true

@@ -1,6 +1,7 @@
 # Rencana penanganan (baris 6) dibuat atas permintaan; risiko dan prioritasnya berasal dari register.
 kasus: naskah-rencana-penanganan
 sop: pengelolaan-risiko
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   risiko_perlu_ditangani: true

@@ -2,6 +2,7 @@
 # Baris 4 huruf a: "Jika perlu ditangani lebih lanjut maka akan disusun rencana penanganannya".
 kasus: risiko-ditangani-lalu-ditolerir
 sop: pengelolaan-risiko
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   risiko_perlu_ditangani: true

@@ -3,6 +3,7 @@
 # UKPBJ".
 kasus: asistensi-diperlukan
 sop: perencanaan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -2,6 +2,7 @@
 # Baris 3 huruf b: "Jika tidak, maka dilanjutkan dengan identifikasi kebutuhan barang/jasa".
 kasus: asistensi-tidak-diperlukan
 sop: perencanaan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -1,6 +1,7 @@
 # PPK belum memutuskan perlu tidaknya asistensi, maka kasus menunggu di baris 3.
 kasus: keperluan-asistensi-belum-dijawab
 sop: perencanaan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

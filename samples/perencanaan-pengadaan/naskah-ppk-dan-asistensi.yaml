@@ -1,6 +1,7 @@
 # PA menetapkan PPK (baris 2), yang lalu memohon asistensi (baris 3). Kedua naskah itu dibuat atas permintaan.
 kasus: naskah-ppk-dan-asistensi
 sop: perencanaan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 
 paket:

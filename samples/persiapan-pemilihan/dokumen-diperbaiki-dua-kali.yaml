@@ -2,6 +2,7 @@
 # Baris 4 huruf b: "Jika tidak lengkap disampaikan kepada PPK untuk diperbaiki"; baris 5 kembali ke baris 4.
 kasus: dokumen-diperbaiki-dua-kali
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Dokumen lengkap pada reviu pertama dan Pokja menetapkan pascakualifikasi (baris 6 angka 2).
 kasus: dokumen-lengkap-pascakualifikasi
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -2,6 +2,7 @@
 # Baris 4 huruf a: "Jika lengkap dilanjutkan dengan penetapan metode pemilihan."; baris 6 angka 2.
 kasus: dokumen-lengkap-prakualifikasi
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Dokumen telah diperbaiki PPK (baris 5), tetapi hasil reviu keduanya pada baris 4 belum ada.
 kasus: dokumen-tidak-lengkap-reviu-ulang-ditunggu
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

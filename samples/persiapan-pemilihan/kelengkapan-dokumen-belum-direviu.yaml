@@ -1,6 +1,7 @@
 # Pokja telah ditetapkan (baris 3), reviu dokumen persiapan pada baris 4 belum berhasil apa-apa.
 kasus: kelengkapan-dokumen-belum-direviu
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

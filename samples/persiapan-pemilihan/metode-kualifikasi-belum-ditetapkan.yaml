@@ -1,6 +1,7 @@
 # Dokumen lengkap, tetapi metode kualifikasi pada baris 6 belum ditetapkan.
 kasus: metode-kualifikasi-belum-ditetapkan
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -2,6 +2,7 @@
 # atas permintaan. Reviu ulangnya masih ditunggu.
 kasus: naskah-perbaikan-dokumen-persiapan
 sop: persiapan-pemilihan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-05-11
 
 paket:

@@ -2,6 +2,7 @@
 # Baris 5 huruf a: "Jika diperlukan meminta pendampingan penyusunan HPS dan rancangan kontrak."
 kasus: hps-disusun-dengan-pendampingan
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -1,6 +1,7 @@
 # Spesifikasi telah disetujui; di baris 5 belum dijawab apakah PPK memerlukan pendampingan.
 kasus: keperluan-pendampingan-belum-dijawab
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

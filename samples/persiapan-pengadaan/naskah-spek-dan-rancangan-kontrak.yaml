@@ -2,6 +2,7 @@
 # dengan pendampingan, yang dilaporkan pada baris 7. Surat PA, rancangan, dan laporan itu dibuat atas permintaan.
 kasus: naskah-spek-dan-rancangan-kontrak
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-20
 
 paket:

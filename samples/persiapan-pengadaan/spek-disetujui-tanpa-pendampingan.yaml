@@ -2,6 +2,7 @@
 # Baris 5 huruf b: "Jika tidak, maka dilanjutkan dengan penetapan spek teknis/KAK, HPS dan rancangan kontrak".
 kasus: spek-disetujui-tanpa-pendampingan
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -1,6 +1,7 @@
 # Dua kali ditolak, baru pada reviu ketiga spesifikasi dan RAB disetujui (baris 3 dan 4, tafsir AN-44).
 kasus: spek-ditolak-dua-kali
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -2,6 +2,7 @@
 # Jawabannya daftar: satu untuk setiap kali baris 4 dikunjungi.
 kasus: spek-ditolak-lalu-disetujui
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Hanya penolakan yang dijawab: pada kunjungan kedua baris 4 jawabannya habis dan kasus menunggu.
 kasus: spek-ditolak-reviu-ulang-ditunggu
 sop: persiapan-pengadaan
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -2,6 +2,7 @@
 # semua naskahnya, dari pengumuman prakualifikasi sampai dengan laporan kegagalan kepada PPK.
 kasus: gagal-dengan-laporan-lengkap
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 
 paket:

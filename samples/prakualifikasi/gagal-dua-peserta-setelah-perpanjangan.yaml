@@ -2,6 +2,7 @@
 # Baris 7 huruf b: "Jika peserta tetap kurang dari 3 maka kualifikasi dinyatakan gagal".
 kasus: gagal-dua-peserta-setelah-perpanjangan
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

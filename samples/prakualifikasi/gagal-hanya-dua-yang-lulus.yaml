@@ -2,6 +2,7 @@
 # Baris 9 huruf b: "Jika peserta yang dinyatakan lulus kurang dari 3 maka prakualifikasi dinyatakan gagal".
 kasus: gagal-hanya-dua-yang-lulus
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Tidak seorang pun mendaftar, juga setelah perpanjangan: nol adalah jawaban, bukan jawaban yang kosong.
 kasus: gagal-tanpa-seorang-peserta
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Evaluasi selesai (baris 8); jumlah yang lulus pembuktian pada baris 9 belum diketahui.
 kasus: hasil-pembuktian-ditunggu
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

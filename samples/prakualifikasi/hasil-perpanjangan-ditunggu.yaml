@@ -1,6 +1,7 @@
 # Dua peserta sampai batas waktu pertama; jumlah setelah perpanjangan (baris 7) belum diketahui.
 kasus: hasil-perpanjangan-ditunggu
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -1,6 +1,7 @@
 # Baris 6 dikunjungi sekali dan baris 7 tidak sama sekali: dua jawaban tersisa, keduanya diperingatkan.
 kasus: jawaban-tersisa-diperingatkan
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Batas waktu pertama belum lewat, sehingga baris 6 menunggu jumlah peserta.
 kasus: jumlah-peserta-ditunggu
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

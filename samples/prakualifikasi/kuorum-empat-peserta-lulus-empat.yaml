@@ -1,6 +1,7 @@
 # Empat peserta, lebih dari kuorum pada baris 6 dan pada pembuktian (baris 9).
 kasus: kuorum-empat-peserta-lulus-empat
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

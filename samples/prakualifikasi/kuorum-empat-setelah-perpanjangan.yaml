@@ -2,6 +2,7 @@
 # Baris 7 huruf a: "Jika peserta yang menawar lebih dari 3 maka dilanjutkan dengan evaluasi".
 kasus: kuorum-empat-setelah-perpanjangan
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -2,6 +2,7 @@
 # Baris 6 huruf a: "Jika peserta yang menawar 3 atau lebih maka dilanjutkan dengan evaluasi".
 kasus: kuorum-tepat-tiga-peserta
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -2,6 +2,7 @@
 # baris 6 (tafsir AN-33).
 kasus: kuorum-tepat-tiga-setelah-perpanjangan
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -1,6 +1,7 @@
 # Penjelasan kualifikasi (baris 4) dengan berita acara yang dibuat atas permintaan. Jumlah pesertanya masih ditunggu.
 kasus: naskah-penjelasan-kualifikasi
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 
 paket:

@@ -2,6 +2,7 @@
 # Hasilnya ditandai setelan-lokal, bukan tersurat (baris 6 dan 9 menulis tiga).
 kasus: setelan-lokal-kuorum-dua
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter:
   kuorum_peserta: 2

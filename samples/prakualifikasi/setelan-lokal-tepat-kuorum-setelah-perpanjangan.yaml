@@ -1,6 +1,7 @@
 # Kuorum setempat dua: seorang peserta masih kurang, tepat dua setelah perpanjangan terpenuhi (baris 7).
 kasus: setelan-lokal-tepat-kuorum-setelah-perpanjangan
 sop: prakualifikasi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter:
   kuorum_peserta: 2

@@ -1,6 +1,7 @@
 # PA/KPA menolak hasil pemilihan (pelaksanaan kontrak baris 5); proses utama berakhir dengan status kembali.
 kasus: hasil-dikembalikan-untuk-tender-ulang
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

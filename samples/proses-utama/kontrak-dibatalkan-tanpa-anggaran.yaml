@@ -1,6 +1,7 @@
 # Anggaran tidak tersedia pada pelaksanaan kontrak (baris 7), maka seluruh proses dibatalkan.
 kasus: kontrak-dibatalkan-tanpa-anggaran
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100005"

@@ -1,6 +1,7 @@
 # SOP rinci yang dijalankan baris 5 menunggu jumlah peserta; jalur berhenti di dalamnya.
 kasus: menunggu-di-dalam-prakualifikasi
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Dari baris 1 sampai Selesai tanpa prakualifikasi: baris 5 langsung menjalankan SOP tender/seleksi.
 kasus: pascakualifikasi-sampai-selesai
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -3,6 +3,7 @@
 # "Surat Perintah Pengiriman (SPP) untuk pengadaan barang" (pelaksanaan-kontrak/10).
 kasus: pengadaan-lengkap-barang
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-07-06
 
 paket:

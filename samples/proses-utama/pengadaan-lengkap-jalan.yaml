@@ -3,6 +3,7 @@
 # data kontrak dan adendumnya.
 kasus: pengadaan-lengkap-jalan
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-03-24
 
 paket:

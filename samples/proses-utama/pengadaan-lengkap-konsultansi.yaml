@@ -3,6 +3,7 @@
 # (tender-seleksi/4 dan 5), dan pagunya "di atas 10 M" sehingga pemenang ditetapkan PA (tender-seleksi/11).
 kasus: pengadaan-lengkap-konsultansi
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-06-02
 
 paket:

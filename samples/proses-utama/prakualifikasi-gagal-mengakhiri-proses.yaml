@@ -1,6 +1,7 @@
 # Prakualifikasi yang gagal mengakhiri proses utama: SOP tender/seleksi tidak dijalankan, baris 8 menutupnya.
 kasus: prakualifikasi-gagal-mengakhiri-proses
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -1,6 +1,7 @@
 # Dengan prakualifikasi: baris 5 menjalankan SOP prakualifikasi, lalu SOP tender/seleksi.
 kasus: prakualifikasi-sampai-selesai
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Sanggah atas hasil tender diterima; proses utama berakhir dengan status kembali, tanpa pelaksanaan kontrak.
 kasus: sanggah-diterima-mengakhiri-proses
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

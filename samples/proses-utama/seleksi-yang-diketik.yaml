@@ -2,6 +2,7 @@
 # profil kantor, dan yang sudah ada di naskah lain. Setiap hasil reviu dan pemeriksaan diketik.
 kasus: seleksi-yang-diketik
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-06-02
 
 paket:

@@ -2,6 +2,7 @@
 # Konsultansi di atas 10 M ditetapkan PA/KPA (tender-seleksi baris 11).
 kasus: setelan-lokal-satu-penawaran-dengan-jawaban-tersisa
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {kuorum_penawaran: 1}
 paket:

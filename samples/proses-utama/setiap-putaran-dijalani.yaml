@@ -2,6 +2,7 @@
 # dan administrasi diperbaiki; setiap putaran memakai jawaban berikutnya.
 kasus: setiap-putaran-dijalani
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Tender yang gagal (baris 9 SOP tender/seleksi) mengakhiri proses utama tanpa pelaksanaan kontrak.
 kasus: tender-gagal-mengakhiri-proses
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

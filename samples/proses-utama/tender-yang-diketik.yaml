@@ -1,6 +1,7 @@
 # Yang tinggal diketik dari pengadaan-lengkap-barang.yaml: lihat seleksi-yang-diketik.yaml.
 kasus: tender-yang-diketik
 sop: proses-utama
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-07-06
 
 paket:

@@ -2,6 +2,7 @@
 # Surat tugas tidak mencantumkan masa akhir audit: 14 September + 30 hari = 14 Oktober (baris 7, AN-36).
 kasus: akun-auditor-dengan-surat-lengkap
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-09-14
 
 pejabat:

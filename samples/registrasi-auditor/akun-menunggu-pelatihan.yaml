@@ -1,6 +1,7 @@
 # Akun dibuat tetapi belum diaktifkan, sebab pelatihannya belum diikuti (baris 7, tafsir AN-37).
 kasus: akun-menunggu-pelatihan
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   berkas_lengkap: true

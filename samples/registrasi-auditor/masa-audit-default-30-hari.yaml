@@ -2,6 +2,7 @@
 # Baris 7: "Jika masa akhir audit tidak dicantumkan, maka Masa Akhir audit akan diberikan selama 30 hari".
 kasus: masa-audit-default-30-hari
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 fakta:
   berkas_lengkap: true

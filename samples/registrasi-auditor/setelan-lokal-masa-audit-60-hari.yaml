@@ -2,6 +2,7 @@
 # 7).
 kasus: setelan-lokal-masa-audit-60-hari
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {masa_audit_hari: 60}
 fakta:

@@ -2,6 +2,7 @@
 # pemeriksaan pada baris 8.
 kasus: berkas-diperbaiki-daftar-hitam-tetap-berlaku
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Satu

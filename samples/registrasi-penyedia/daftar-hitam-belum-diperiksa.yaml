@@ -1,6 +1,7 @@
 # Tanpa daftar hitam dan tanpa jawaban, baris 8 menunggu.
 kasus: daftar-hitam-belum-diperiksa
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Tujuh

@@ -1,6 +1,7 @@
 # Daftar hitam diperiksa dan ternyata kosong; ini berbeda dari daftar yang tidak diberikan (baris 8).
 kasus: daftar-hitam-kosong
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Satu

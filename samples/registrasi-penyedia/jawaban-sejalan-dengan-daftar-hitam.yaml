@@ -1,6 +1,7 @@
 # Jawaban dan daftar hitam sama bunyinya, maka keduanya boleh diberikan; yang bertentangan ditolak (baris 8).
 kasus: jawaban-sejalan-dengan-daftar-hitam
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Dua

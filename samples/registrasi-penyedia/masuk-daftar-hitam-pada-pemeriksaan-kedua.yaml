@@ -1,6 +1,7 @@
 # Selagi berkasnya diperbaiki pemohon dikenai sanksi, maka pada kunjungan kedua baris 8 ditolak.
 kasus: masuk-daftar-hitam-pada-pemeriksaan-kedua
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Enam

@@ -1,6 +1,7 @@
 # Entri pertama sudah lewat, entri kedua berlaku; NPWP dicocokkan menurut angkanya saja (baris 8).
 kasus: npwp-tanpa-tanda-baca-dan-dua-entri
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Lima

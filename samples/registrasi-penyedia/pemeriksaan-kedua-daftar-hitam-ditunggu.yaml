@@ -1,6 +1,7 @@
 # Berkas diperbaiki, tetapi jawaban daftar hitam hanya satu: pada kunjungan kedua baris 8 kasus menunggu.
 kasus: pemeriksaan-kedua-daftar-hitam-ditunggu
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Enam

@@ -1,6 +1,7 @@
 # Daftar hitam ada, tetapi pemohon belum menyebut NPWP; tanpanya baris 8 tidak dapat disimpulkan.
 kasus: pemohon-tanpa-npwp-menunggu
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Delapan

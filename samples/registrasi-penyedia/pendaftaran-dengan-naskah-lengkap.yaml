@@ -2,6 +2,7 @@
 # Daftar hitam memuat pelaku usaha lain saja, maka "proses pendaftaran dilanjutkan" (baris 8 angka 1).
 kasus: pendaftaran-dengan-naskah-lengkap
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-09-21
 
 pejabat:

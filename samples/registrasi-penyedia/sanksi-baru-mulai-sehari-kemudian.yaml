@@ -1,6 +1,7 @@
 # Sanksinya baru mulai 2 April, maka pada hari pemeriksaan belum berlaku (baris 8).
 kasus: sanksi-baru-mulai-sehari-kemudian
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Tiga

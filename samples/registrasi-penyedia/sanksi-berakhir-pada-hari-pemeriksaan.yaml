@@ -1,6 +1,7 @@
 # Hari terakhir sanksi termasuk masa sanksi: berakhir 1 April, diperiksa 1 April, ditolak (baris 8 dan 9).
 kasus: sanksi-berakhir-pada-hari-pemeriksaan
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Dua

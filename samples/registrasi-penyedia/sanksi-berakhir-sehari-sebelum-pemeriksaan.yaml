@@ -1,6 +1,7 @@
 # Sanksinya berakhir 31 Maret, sehari sebelum pemeriksaan (1 April), maka tidak lagi berlaku (baris 8).
 kasus: sanksi-berakhir-sehari-sebelum-pemeriksaan
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Dua

@@ -1,6 +1,7 @@
 # Sanksinya baru berakhir 2 April, masih berlaku pada hari pemeriksaan (baris 8 dan 9).
 kasus: sanksi-berakhir-sehari-setelah-pemeriksaan
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: CV Contoh Dua

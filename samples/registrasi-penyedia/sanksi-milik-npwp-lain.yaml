@@ -1,6 +1,7 @@
 # Nama yang sama dengan NPWP lain bukan pemohon; pencocokan memakai NPWP, bukan nama (baris 8).
 kasus: sanksi-milik-npwp-lain
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Empat

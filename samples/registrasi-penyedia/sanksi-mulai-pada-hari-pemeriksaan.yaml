@@ -1,6 +1,7 @@
 # Hari pertama sanksi termasuk masa sanksi: mulai 1 April, diperiksa 1 April, ditolak (baris 8 dan 9).
 kasus: sanksi-mulai-pada-hari-pemeriksaan
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Tiga

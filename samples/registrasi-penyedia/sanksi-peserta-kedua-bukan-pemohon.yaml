@@ -1,6 +1,7 @@
 # Pemohon adalah penyedia yang pertama; sanksi atas yang kedua tidak menghalanginya (baris 8).
 kasus: sanksi-peserta-kedua-bukan-pemohon
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Satu

@@ -2,6 +2,7 @@
 # Baris 11: "... apakah sudah terdaftar di LPSE lain."
 kasus: sudah-terdaftar-di-lpse-lain
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Tujuh

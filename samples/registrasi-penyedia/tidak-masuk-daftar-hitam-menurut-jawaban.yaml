@@ -2,6 +2,7 @@
 # Baris 8 angka 1: "Jika tidak masuk dalam daftar hitam, proses pendaftaran dilanjutkan".
 kasus: tidak-masuk-daftar-hitam-menurut-jawaban
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 penyedia:
   - nama: PT Contoh Satu

@@ -2,6 +2,7 @@
 # Baris 4 angka 6: "Jika mengunduh isi dokumen pemilihan maka dilakukan adendum" (dibaca mengubah, AN-23).
 kasus: adendum-hal-lain-tanpa-persetujuan-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

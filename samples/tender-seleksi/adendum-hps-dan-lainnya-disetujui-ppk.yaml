@@ -1,6 +1,7 @@
 # HPS diubah bersama hal lain: yang menyangkut HPS menentukan, jadi persetujuan PPK diperlukan (baris 4, tafsir AN-23).
 kasus: adendum-hps-dan-lainnya-disetujui-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

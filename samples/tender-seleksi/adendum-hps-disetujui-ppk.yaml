@@ -2,6 +2,7 @@
 # Baris 5 huruf a: "Jika PPK menyetujui perubahan tersebut maka dilakukan adendum".
 kasus: adendum-hps-disetujui-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

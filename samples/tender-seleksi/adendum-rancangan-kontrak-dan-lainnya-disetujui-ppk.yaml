@@ -1,6 +1,7 @@
 # Rancangan kontrak diubah bersama hal lain: persetujuan PPK tetap diperlukan (baris 4, tafsir AN-23).
 kasus: adendum-rancangan-kontrak-dan-lainnya-disetujui-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Satu saja dari ketiga hal sudah memerlukan persetujuan PPK; "dan" pada baris 4 dibaca "atau" (AN-23).
 kasus: adendum-rancangan-kontrak-disetujui-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -2,6 +2,7 @@
 # Baris 5 huruf b: "Jika PPK menolak perubahan tersebut maka dokumen pemilihan sebelumnya tetap berlaku".
 kasus: adendum-spesifikasi-ditolak-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

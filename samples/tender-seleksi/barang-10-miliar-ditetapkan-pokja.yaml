@@ -2,6 +2,7 @@
 # sebesar ambang jasa konsultansi tidak berarti apa-apa baginya.
 kasus: barang-10-miliar-ditetapkan-pokja
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Paket barang di atas ambang umum ditetapkan PA/KPA (baris 11).
 kasus: barang-di-atas-100-miliar-ditetapkan-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

@@ -1,6 +1,7 @@
 # Barang tepat Rp100.000.000.000 bukan "diatas 100 M", maka Pokja yang menetapkan (baris 11, tafsir AN-35).
 kasus: barang-tepat-100-miliar-ditetapkan-pokja
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

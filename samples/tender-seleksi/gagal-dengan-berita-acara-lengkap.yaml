@@ -2,6 +2,7 @@
 # beserta data naskahnya dan naskah pelengkap berita acara tender gagal, yang tidak disebut baris mana pun.
 kasus: gagal-dengan-berita-acara-lengkap
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-06-15
 
 paket:

@@ -2,6 +2,7 @@
 # Baris 9 huruf b: "Jika jumlah peserta masih belum terpenuhi maka tender/seleksi dinyatakan gagal".
 kasus: gagal-dua-penawaran-setelah-perpanjangan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

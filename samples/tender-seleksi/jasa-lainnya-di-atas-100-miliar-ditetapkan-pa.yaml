@@ -1,6 +1,7 @@
 # Jasa lainnya memakai ambang umum, sama dengan barang dan konstruksi (baris 11).
 kasus: jasa-lainnya-di-atas-100-miliar-ditetapkan-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100005"

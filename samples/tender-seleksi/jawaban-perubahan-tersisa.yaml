@@ -1,6 +1,7 @@
 # Dua jawaban untuk baris 4 yang hanya dikunjungi sekali: yang pertama dipakai, yang kedua diperingatkan.
 kasus: jawaban-perubahan-tersisa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -1,6 +1,7 @@
 # Sanggah telah disampaikan (baris 14) dan belum dijawab; hasilnya menentukan apakah pemilihan dilanjutkan.
 kasus: jawaban-sanggah-ditunggu
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

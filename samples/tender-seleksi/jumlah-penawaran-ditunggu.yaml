@@ -1,6 +1,7 @@
 # Dokumen tidak berubah; batas waktu pemasukan penawaran pertama (baris 8) belum lewat.
 kasus: jumlah-penawaran-ditunggu
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -2,6 +2,7 @@
 # Baris 11: "... dan konsultasi di atas 10 M ditetapkan PA / KPA".
 kasus: konsultansi-10-miliar-lebih-satu-rupiah-ditetapkan-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

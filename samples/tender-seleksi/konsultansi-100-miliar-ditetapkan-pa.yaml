@@ -2,6 +2,7 @@
 # tepat sebesar ambang paket lain tidak berarti apa-apa baginya.
 kasus: konsultansi-100-miliar-ditetapkan-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

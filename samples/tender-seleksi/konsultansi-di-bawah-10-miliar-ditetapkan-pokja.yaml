@@ -1,6 +1,7 @@
 # Konsultansi di bawah ambangnya ditetapkan Pokja (baris 11).
 kasus: konsultansi-di-bawah-10-miliar-ditetapkan-pokja
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100007"

@@ -1,6 +1,7 @@
 # Pagu konsultansi tepat Rp10.000.000.000 belum "di atas 10 M" (baris 11, tafsir AN-35).
 kasus: konsultansi-tepat-10-miliar-ditetapkan-pokja
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

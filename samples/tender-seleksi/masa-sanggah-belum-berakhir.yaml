@@ -1,6 +1,7 @@
 # Pemenang telah diumumkan (baris 12); ada tidaknya sanggah baru dijawab setelah masa sanggah berakhir.
 kasus: masa-sanggah-belum-berakhir
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

@@ -1,6 +1,7 @@
 # PPK menyetujui usulan perubahan (baris 5 huruf a) dengan surat yang dibuat atas permintaan. Penawarannya masih ditunggu.
 kasus: naskah-perubahan-disetujui-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-06-02
 
 paket:

@@ -1,6 +1,7 @@
 # PPK menolak usulan perubahan (baris 5 huruf b) dengan surat yang dibuat atas permintaan. Penawarannya masih ditunggu.
 kasus: naskah-perubahan-ditolak-ppk
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-06-02
 
 paket:

@@ -2,6 +2,7 @@
 # Baris 11: "Paket barang / Konstruksi / Jasa lainnya diatas 100 M ... ditetapkan PA / KPA".
 kasus: pagu-100-miliar-lebih-satu-rupiah-ditetapkan-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

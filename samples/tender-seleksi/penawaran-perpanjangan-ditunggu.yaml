@@ -1,6 +1,7 @@
 # Baru dua penawaran; jumlahnya setelah perpanjangan (baris 9) belum diketahui.
 kasus: penawaran-perpanjangan-ditunggu
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -2,6 +2,7 @@
 # Baris 9 huruf a: "Jika jumlah peserta terpenuhi maka dilanjutkan dengan pembukaan dokumen".
 kasus: penawaran-terpenuhi-setelah-perpanjangan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -1,6 +1,7 @@
 # KAK hendak diubah dan usulannya sudah di tangan PPK, yang belum memutuskan (baris 5).
 kasus: persetujuan-ppk-ditunggu
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

@@ -1,6 +1,7 @@
 # Daftar kosong berarti tidak ada perubahan; tanpa jawaban sama sekali kasus menunggu di baris 4.
 kasus: perubahan-dokumen-belum-dijawab
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Jawaban yang sendirinya daftar boleh ditulis sebagai daftar jawaban, satu untuk setiap kunjungan baris 4.
 kasus: perubahan-dokumen-daftar-dalam-daftar
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100006"

@@ -1,6 +1,7 @@
 # Satu jawaban yang kosong dalam daftar jawaban: pada baris 4 tidak ada yang diubah.
 kasus: perubahan-dokumen-satu-jawaban-kosong
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100003"

@@ -2,6 +2,7 @@
 # Kedua jawaban adalah naskah pelengkap: diminta oleh isian kasus, tidak disebut baris mana pun.
 kasus: sanggah-banding-dengan-naskah-lengkap
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-07-27
 
 paket:

@@ -2,6 +2,7 @@
 # Baris 13 huruf b: "Jika ada sanggah maka dilanjutkan proses sanggah".
 kasus: sanggah-diajukan-peserta
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

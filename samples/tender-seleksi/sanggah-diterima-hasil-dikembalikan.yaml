@@ -2,6 +2,7 @@
 # Evaluasi atau tender ulang dijalankan sebagai putaran berikutnya (tafsir AN-57).
 kasus: sanggah-diterima-hasil-dikembalikan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100001"

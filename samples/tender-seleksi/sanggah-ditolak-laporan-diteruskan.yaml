@@ -1,6 +1,7 @@
 # Sanggah atas hasil seleksi dinyatakan tidak benar: laporan hasil pemilihan tetap diterima PPK (baris 15).
 kasus: sanggah-ditolak-laporan-diteruskan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100002"

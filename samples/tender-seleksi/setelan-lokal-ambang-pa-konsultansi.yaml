@@ -1,6 +1,7 @@
 # Ambang konsultansi disetel tepat sebesar pagu paket: yang tepat sebesar ambang tetap ditetapkan Pokja.
 kasus: setelan-lokal-ambang-pa-konsultansi
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {ambang_pa_konsultansi: 1250000000}
 paket:

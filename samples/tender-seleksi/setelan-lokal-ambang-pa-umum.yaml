@@ -1,6 +1,7 @@
 # Ambang umum disetel Rp20.000.000.000, maka paket jalan Rp24.750.000.000 ditetapkan PA/KPA (baris 11).
 kasus: setelan-lokal-ambang-pa-umum
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {ambang_pa_umum: 20000000000}
 paket:

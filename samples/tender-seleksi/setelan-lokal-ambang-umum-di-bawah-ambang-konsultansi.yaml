@@ -2,6 +2,7 @@
 # ambang jasa konsultansi (Rp10.000.000.000) tidak mengenainya (baris 11).
 kasus: setelan-lokal-ambang-umum-di-bawah-ambang-konsultansi
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {ambang_pa_umum: 5000000000}
 paket:

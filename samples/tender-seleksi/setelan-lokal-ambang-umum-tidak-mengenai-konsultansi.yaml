@@ -1,6 +1,7 @@
 # Ambang umum disetel, tetapi konsultansi memakai ambangnya sendiri: dasarnya bukan setelan lokal (baris 11).
 kasus: setelan-lokal-ambang-umum-tidak-mengenai-konsultansi
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {ambang_pa_umum: 500000000}
 paket:

@@ -1,6 +1,7 @@
 # Kuorum setempat satu, tetapi tidak ada penawaran sama sekali, juga setelah perpanjangan (baris 9 huruf b).
 kasus: setelan-lokal-gagal-tanpa-penawaran
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {kuorum_penawaran: 1}
 paket:

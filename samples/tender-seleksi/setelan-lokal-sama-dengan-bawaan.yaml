@@ -1,6 +1,7 @@
 # Kuorum yang disetel sama dengan bawaannya tetap keputusan setempat, maka ditandai setelan-lokal (baris 8).
 kasus: setelan-lokal-sama-dengan-bawaan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {kuorum_penawaran: 3}
 paket:

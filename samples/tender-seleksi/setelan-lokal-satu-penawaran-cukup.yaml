@@ -2,6 +2,7 @@
 # Baris 8 huruf a, ditandai setelan-lokal.
 kasus: setelan-lokal-satu-penawaran-cukup
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {kuorum_penawaran: 1}
 paket:

@@ -2,6 +2,7 @@
 # a).
 kasus: setelan-lokal-satu-penawaran-setelah-perpanjangan
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 parameter: {kuorum_penawaran: 1}
 paket:

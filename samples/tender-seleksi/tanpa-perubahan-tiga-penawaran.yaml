@@ -2,6 +2,7 @@
 # Baris 13 huruf a: "Jika tidak ada sanggah maka laporan hasil pemilihan penyedia disampaikan ke PPK".
 kasus: tanpa-perubahan-tiga-penawaran
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020
 tanggal: 2020-04-01
 paket:
   kode_rup: "25100004"

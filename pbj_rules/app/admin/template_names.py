@@ -80,7 +80,7 @@ def _find_sample(office: OfficeParts, paper: str) -> Mapping[str, Any]:
     for file in (*first, *sort_paths(folder.glob("*/*.yaml"))):
         if f"\n  {paper}:" in file.read_text(encoding="utf-8"):
             with suppress(InputError):  # the office's rules may refuse a sample
-                return Office(office).prepare(office.sample_engine.read(file), issued=()).context(paper)
+                return Office(office).prepare(office.engine.read_sample(file), issued=()).context(paper)
     with suppress(InputError):
         view = CaseView.of(office, office.engine.read(first[0]))
         for made in view.productions[-1:]:

@@ -13,9 +13,8 @@ from attrs import evolve, frozen
 from pbj_rules.app.case_files.orders import CaseFile, Order
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.review.filing.keeping import free_name
+from pbj_rules.review.filing.keeping import free_name, spare_file
 from pbj_rules.runtime.file_names import make_safe_name
-from pbj_rules.runtime.open_files import read_whole
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.kept_papers import Original
@@ -45,14 +44,13 @@ class Layout:
     def place(self, paper: Paper, folder: str) -> Paper:
         """Return the paper renamed to its path in ``folder``. An old final paper keeps its old file name.
 
-        If that would replace a file that a person changed, or an old final paper, it becomes `NAME.baru.docx`.
+        If that would replace a file that a person changed, or an issued paper, it becomes `NAME.baru.docx`.
         """
         name = folder + self.old_names.get(paper.content, paper.name)
-        is_already_on_disk = self.is_adopted(paper) and _has_content(Path(self.order.out, name), paper.content)
-        if is_already_on_disk or self.order.as_zip:  # in a ZIP there is nobody's work to write over
+        if self.order.as_zip:  # in a ZIP there is nobody's work to write over
             return evolve(paper, name=name)
-        other_endings = [".pdf"] if self.order.with_pdf else []
-        return evolve(paper, name=free_name(self.order.out, name, *other_endings))
+        other_endings = [".pdf"] if self.order.with_pdf and not self.is_adopted(paper) else []
+        return spare_file(self.order.out, evolve(paper, name=name), *other_endings)
 
 
 def plan_layout(order: Order, cases: Sequence[CaseFile]) -> Layout:
@@ -109,7 +107,3 @@ def _find_originals(order: Order, names: Sequence[str]) -> tuple[Original, ...]:
     for name in dict.fromkeys(names):
         places += [out / name, out / f"{name}.zip"]
     return find_originals(*places)
-
-
-def _has_content(file: Path, content: bytes) -> bool:
-    return file.is_file() and read_whole(file) == content

@@ -64,7 +64,7 @@ def describe_kept(files: Sequence[Paper]) -> Iterator[str]:
     beside = [file.name for file in files if BESIDE in PurePosixPath(file.name).suffixes]
     if beside:
         yield (
-            "Catatan: naskah jadi versi lama dan berkas yang sudah diubah orang tidak ditimpa; "
+            "Catatan: naskah jadi dan berkas yang sudah diubah orang tidak ditimpa; "
             f"yang baru ada di sampingnya: {', '.join(beside)}"
         )
 

@@ -10,6 +10,7 @@ from attrs import evolve
 
 from pbj_rules.documents.finals.batch import make_finals
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.watermarks import SAMPLE, add_watermark, find_watermark
 from pbj_rules.documents.papers.contradicting import is_touched
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.paper import Paper
@@ -81,4 +82,6 @@ def make_paper(prepared: CaseView, name: str, errors: Sequence[Pemeriksaan]) -> 
         return made.paper
     parts = unpack(made.paper.content)
     parts[BODY] = parts[BODY].replace(b"<w:body>", _MARK, 1)
+    if not find_watermark(parts):
+        parts |= add_watermark(parts, SAMPLE)
     return evolve(made.paper, name=f"contoh-{made.paper.name}", content=pack(parts))

@@ -8,6 +8,7 @@ from typing import Any
 
 from pbj_rules.errors import InputError, PbjError, Problem
 from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.runtime.logs import describe_defect
 from pbj_rules.values.parse import format_value
 
 __all__ = ["describe_fault", "list_suspects", "parse_corrections"]
@@ -17,7 +18,7 @@ def describe_fault(error: Exception) -> tuple[Problem, ...]:
     """Return the problems to show for whatever a package raised; a defect of the program is also logged."""
     if isinstance(error, InputError):
         return tuple(error.problems)
-    logging.getLogger("pbj_rules").error("a package cannot be shown", exc_info=error)
+    logging.getLogger("pbj_rules").error("a package cannot be shown\n%s", describe_defect(error))
     message = str(error) if isinstance(error, PbjError) else "kesalahan dalam program saat mengolah paket ini"
     return (Problem(message, remedy="urungkan perubahan terakhir, lalu laporkan", kode="kesalahan-program"),)
 

@@ -23,6 +23,7 @@ from pbj_rules.app.web.schema_parts import (
 )
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.runtime.jobs import MAX_RUNNING, Job, Report, ignore_progress
+from pbj_rules.runtime.logs import describe_defect
 from pbj_rules.store.shared.jobs import JobBoard, PublishedJob
 
 __all__ = ["JOB", "ROUTES", "run_page", "start_job"]
@@ -132,7 +133,7 @@ def _pack_answer(request: Request, respond: _Respond, job: Job) -> bytes:
     except Exception as error:
         kind = next(one for one in type(error).__mro__ if one in REFUSALS)
         if kind is Exception:
-            logging.getLogger("pbj_rules").exception("Proses %s gagal", job.id)
+            logging.getLogger("pbj_rules").error("Proses %s gagal\n%s", job.id, describe_defect(error))
         answer = REFUSALS[kind](request, error)
     return json.dumps([answer.status_code, dict(answer.headers)]).encode() + b"\n" + answer.body
 

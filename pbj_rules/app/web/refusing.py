@@ -132,7 +132,9 @@ def _of_input(request: Request, error: InputError) -> Response:
 
 def _report_office_fault(request: Request, error: InputError) -> Response:
     """Only the log has the paths. Whoever is logged in is told the file's name and line."""
-    logging.getLogger("pbj_rules").error("%s", error)
+    for problem in error.problems:  # its words may quote an official's number, or the values of a case
+        place = ", ".join(str(part) for part in (problem.file, problem.line, problem.path) if part)
+        logging.getLogger("pbj_rules").error("%s: %s; selengkapnya: `pbj check`", place or "kantor", problem.kode)
     is_known = getattr(request.state, "person", None) or entrance_of(request).is_owners(key_of(request))
     details = map(_hide_folders, error.problems) if is_known else ()
     is_told = is_known and isinstance(error, EvaluationError)  # no outage, so waiting will not help

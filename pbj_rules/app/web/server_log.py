@@ -14,6 +14,7 @@ from attrs import frozen
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from pbj_rules.runtime.credentials import redact
+from pbj_rules.runtime.logs import describe_defect
 
 __all__ = ["RequestLog", "build_log_config", "format_lines"]
 
@@ -32,6 +33,9 @@ def format_lines(text: str, level: str = "INFO") -> str:
 class _Formatter(logging.Formatter):
     def format(self, record: logging.LogRecord) -> str:
         return format_lines(super().format(record), record.levelname)
+
+    def formatException(self, ei: Any) -> str:  # noqa: N802 - logging's name
+        return describe_defect(ei[1])
 
 
 def build_log_config(*, access: bool) -> dict[str, Any]:
@@ -77,7 +81,7 @@ class RequestLog:
                     "masuk %s %s", address, f"berhasil {_escape(state['login'])}" if status < 400 else "ditolak"
                 )
             if _ACCESS.isEnabledFor(logging.INFO):
-                who = _escape(person.login or person.name) if (person := state.get("person")) else "-"
+                who = _escape(person.login or "pemilik") if (person := state.get("person")) else "-"
                 spent = 1000 * (perf_counter() - start)
                 _ACCESS.info("akses %s %s %s %s %d %.0fms", address, who, scope["method"], _escape(path), status, spent)
 

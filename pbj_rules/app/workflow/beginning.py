@@ -67,7 +67,7 @@ def store_package(
 
 def example(session: Session, who: str) -> Package:
     """Takes in a complete sample as it stood in the middle of its way; whoever clicks twice sees the same."""
-    case = session.office().sample_engine.read(samples_directory() / _SAMPLE)
+    case = session.office().engine.read_sample(samples_directory() / _SAMPLE)
     answered = dict(islice(case.fakta.items(), _ANSWERED))
     try:
         return begin_package(session, evolve(case, fakta=answered).to_dict(), who)

@@ -1,12 +1,17 @@
-"""Ties a stored package's plain reasons to the values that they were given for."""
+"""Ties a stored package's plain reasons and its screening to the values that they were given for."""
 
 from __future__ import annotations
+
+from collections.abc import Collection
 
 from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.reasons import is_tied
+from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
+from pbj_rules.engine.sanctions.identity import compare_identities, identify
+from pbj_rules.engine.sanctions.screening import screen_applicant
 from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 from pbj_rules.errors import Refusal
 
@@ -30,6 +35,34 @@ def drop_lapsed_reasons(before: Package, case: Case) -> tuple[Case, list[str]]:
                 reasons |= dict.fromkeys(sorted(new & old), reason)
                 sentences.append(f"Alasan untuk `{check}` tidak berlaku bagi nilai yang baru; tulis lagi bila perlu.")
     return (evolve(case, alasan=reasons) if sentences else case), sentences
+
+
+def drop_lapsed_screening(before: Package, case: Case, written: Collection[str]) -> tuple[Case, list[str]]:
+    """Return a changed case without the blacklist's answer about its former applicant, and a sentence if it had one.
+
+    ``written``: the places that the change sent.
+    """
+    old = before.typed
+    facts = [fact for fact in derived_facts(before.regulation, case.sop) if fact in old.fakta]
+    standing = [fact for fact in facts if case.fakta.get(fact) == old.fakta[fact] and f"fakta.{fact}" not in written]
+    if not standing or not _is_other_applicant(old, case):
+        return case, []
+    answers = {fact: answer for fact, answer in case.fakta.items() if fact not in standing}
+    reasons = {key: text for key, text in case.alasan.items() if key != get_denial_key()}
+    sentence = "Jawaban tentang daftar hitam mengenai pemohon yang sebelumnya, jadi dihapus; periksa lagi."
+    return before.office.engine.read(evolve(case, fakta=answers, alasan=reasons).to_dict()), [sentence]
+
+
+def _is_other_applicant(old: Case, new: Case) -> bool:
+    """A mended spelling is the same firm, unless it meets another entry of the list."""
+    if not old.penyedia or not new.penyedia:
+        return False
+    before, after = identify(old.penyedia[0]), identify(new.penyedia[0])
+    if before == after:
+        return False
+    known = {match.code for match in screen_applicant(old)}
+    has_new_match = any(match.code not in known for match in screen_applicant(new))
+    return has_new_match or compare_identities(before, after) is None
 
 
 def _list_questions(package: Package, check: str) -> set[str]:

@@ -13,7 +13,15 @@ from typing import Any, Final
 
 from attrs import asdict, define, evolve, field, frozen
 
-from pbj_rules.documents.papers.letters import FunctionSource, IssuedPaper, Letter, NotingSource, NumberSource, Package
+from pbj_rules.documents.papers.letters import (
+    FunctionSource,
+    IssuedPaper,
+    Letter,
+    NotingSource,
+    NumberSource,
+    Package,
+    read_running_number,
+)
 from pbj_rules.documents.papers.paper import Paper, Peringatan
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.rendering import Rendered
@@ -128,10 +136,10 @@ class RecordKeeper:
                 # A function may ignore `new`, and would skip a number if it were asked again.
                 return known if isinstance(self.numbers, FunctionSource) else give(letter)
 
-            yield number
+            yield lambda letter: read_running_number(number(letter), letter)
 
     def given_before(self, letter: Letter, /) -> str | None:
-        number = self._cited.get(letter) or self.numbers.given_before(letter)
+        number = self._cited.get(letter) or read_running_number(self.numbers.given_before(letter), letter)
         if number:
             self._cited[letter] = number
             self.unread.add(letter.key)

@@ -16,6 +16,7 @@ from lxml import etree
 
 from pbj_rules.documents.ooxml.markup import SPACE, Element, parse
 from pbj_rules.documents.ooxml.page_text import BLOCKS, COUNTED, MARK, PageText, without_counters
+from pbj_rules.documents.ooxml.watermarks import remove_watermarks
 
 __all__ = ["are_plain", "hides_text", "marks_of", "paragraphs_of", "without_comments", "words_of"]
 
@@ -51,6 +52,8 @@ _ANY_MARK: Final = re.compile(f"{MARK}([A-Za-z]+)[^{MARK}]*{MARK}")
 def words_of(data: bytes) -> PageText:
     """The words of a page. Raises lxml.etree.XMLSyntaxError."""
     root = parse(data)
+    if _local(root) == "hdr":
+        remove_watermarks(root)
     walk = _Walk()
     steps = etree.iterwalk(root, events=("start", "end"))
     for event, element in steps:

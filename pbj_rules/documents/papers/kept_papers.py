@@ -85,9 +85,9 @@ class KeptPapers:
             if self.store is not None:
                 return self._store_new(self.store, made, issued, typed=is_typed)
             if not is_typed:
-                paper = _warn_of_repeat(paper, issued, self.source.issued_of(letter.case, letter.package))
+                self._refuse_repeat(issued, self.source.issued_of(letter.case, letter.package))
             self.source.keep_paper(issued, paper.content)
-            return made.with_paper(paper)
+            return made
         decisions = made.production.conclusions.decisions
         return made.with_paper(hand_back(standing, self.source.content_of(standing), paper, decisions))
 
@@ -116,15 +116,17 @@ class KeptPapers:
         store.keep_paper(issued, paper.content, may_repeat=same_series)
         return evolve(made, number_doubt=doubt).with_paper(paper)
 
-
-def _warn_of_repeat(paper: Paper, issued: IssuedPaper, earlier: Iterable[IssuedPaper]) -> Paper:
-    """A host's register may count apart what the office's pattern prints alike."""
-    for other in earlier:
-        if issued.number and other.number == issued.number:
-            message = f"nomor “{issued.number}” sudah dipakai `{other.letter.paper}` kasus ini"
-            advice = "Beri pola nomor {kode} dan {unit}, atau hitung naskah-naskah itu bersama dalam register Anda"
-            return paper.add_warnings(Peringatan("nomor-ganda", f"{message}. {advice}"))
-    return paper
+    def _refuse_repeat(self, issued: IssuedPaper, earlier: Iterable[IssuedPaper]) -> None:
+        """A host's register may count apart what the office's pattern prints alike."""
+        letter = issued.letter
+        for other in earlier if has_running_number(self.profile, letter.paper, letter.office) else ():
+            if issued.number and other.number == issued.number:
+                raise InputError.of(
+                    f"nomor “{issued.number}” untuk `{letter.paper}` sudah dipakai `{other.letter.paper}` kasus ini",
+                    path="numbers",
+                    remedy="beri pola nomor {kode} dan {unit}, atau hitung keduanya bersama dalam register Anda",
+                    kode="nomor-sudah-dipakai",
+                )
 
 
 def hand_back(issued: IssuedPaper, content: bytes, now: Paper, decisions: Mapping[str, str] | None = None) -> Paper:

@@ -34,7 +34,7 @@ from pbj_rules.inputs.shapes import (
     nearest,
     read_shape,
 )
-from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, sort_paths
+from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, samples_directory, sort_paths
 
 __all__ = ["Difference", "Tried", "described", "expectation_shape", "short_way", "try_cases"]
 
@@ -87,7 +87,7 @@ def try_cases(engine: Engine, folder: Path, check: Callable[[Case], Result] | No
     cases: dict[Path, Case] = {}
     for file in files:
         with collect_problems(problems):
-            cases[file] = engine.read(file)
+            cases[file] = engine.read_sample(file) if folder == samples_directory() else engine.read(file)
     stated: dict[Path, tuple[Mapping[str, Any], Node]] = {}
     for file in sort_paths(folder.rglob(EXPECTATIONS)):
         beside = [path for path in files if path.parent == file.parent]

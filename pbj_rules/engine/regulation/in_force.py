@@ -9,7 +9,7 @@ from typing import Final
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.notices import LAW, Notice
 from pbj_rules.engine.regulation.citations import Override
-from pbj_rules.engine.regulation.library import in_force
+from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
@@ -17,7 +17,7 @@ from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
 
 __all__ = [
     "IN_FORCE", "Ruling", "describe_discarded", "describe_open_transition", "law_in_force", "list_lapses",
-    "out_of_force",
+    "out_of_force", "warn_old_law",
 ]  # fmt: skip
 
 # What a case names in place of a regulation.
@@ -86,6 +86,21 @@ def describe_open_transition(fact: Fact, law: Regulation) -> str:
 def list_lapses(regulation: Regulation, day: date) -> list[Notice]:
     """Return the warnings of `out_of_force` as notices."""
     return [Notice("hukum-tak-berlaku", text, LAW) for text in out_of_force(regulation, day)]
+
+
+def warn_old_law(regulations: Mapping[str, Regulation], day: date) -> tuple[Notice, ...]:
+    """Return a note for a day more than a year after the newest national law that is encoded."""
+    laws = regulations.laws if isinstance(regulations, Library) else ()
+    if len(laws) < 2:
+        return ()
+    since, newest = laws[0]
+    if f"{day.year - 1:04}{day.isoformat()[4:]}" <= since:
+        return ()
+    text = (
+        f"hukum nasional terbaru yang dimuat, `{newest}`, berlaku sejak {since}, lebih dari setahun sebelum kasus ini; "
+        "yang terbit sesudahnya tidak diterapkan. Periksa apakah ada, dan perbarui pbj-rules"
+    )
+    return (Notice("hukum-mungkin-berubah", text, LAW),)
 
 
 def out_of_force(regulation: Regulation, day: date) -> Iterator[str]:

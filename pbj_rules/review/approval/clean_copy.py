@@ -1,4 +1,4 @@
-"""The clean copy of a review draft: its paper without comments and watermark, as a file or as words to verify."""
+"""The clean copy of a review draft: its paper without comments, as a file or as words to verify."""
 
 from __future__ import annotations
 
@@ -12,29 +12,27 @@ from pbj_rules.documents.ooxml.package import STYLES, TYPES, Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
 from pbj_rules.documents.ooxml.shown_words import words_of
+from pbj_rules.documents.ooxml.watermarks import find_watermark, remove_watermarks
 from pbj_rules.documents.templates.jinja.printing import without_empty_runs
 from pbj_rules.review.approval.marks import unmarked
-from pbj_rules.review.approval.parts import COMMENT_STYLES, COMMENTS, WATERMARK, WATERMARK_LINE, WATERMARK_RUN
+from pbj_rules.review.approval.parts import COMMENT_STYLES, COMMENTS
 from pbj_rules.review.approval.reviewing import reseal_parts
 
-__all__ = ["clean_copy", "find_own_comments", "is_watermark", "paper_under_review"]
+__all__ = ["clean_copy", "find_own_comments", "paper_under_review"]
 
 _RELATIONS: Final = "word/_rels/document.xml.rels"
 _OUR_COMMENT: Final = re.compile(rb'<w:comment w:id="([0-9]+)" w:author="pbj-rules" .*?</w:comment>', re.DOTALL)
 _BLANK: Final = '<w:highlight w:val="yellow"/>'
-_SHAPES: Final = (w("pict"), w("drawing"), "{*}AlternateContent")
-# A line of this height was put there for the watermark alone.
-_OWN_LINE: Final = f"{w('pPr')}/{w('spacing')}[@{w('line')}='20']"
 
 
 def clean_copy(draft: bytes) -> bytes:
-    """Return the Word file of a review draft without watermark and comments, as `PreparedCase.render` makes it.
+    """Return the Word file of a review draft without comments, as `PreparedCase.render` makes it.
 
     Raises ValueError for a file that is no review draft, or that a word processor has saved since.
     """
     parts = unpack(draft)
     numbers = set(map(int, _OUR_COMMENT.findall(parts.get(COMMENTS, b""))))
-    if not (numbers or WATERMARK in parts) or read_seal(parts.get(SEAL_PART, b"")) is None:
+    if not (numbers or COMMENT_STYLES in parts.get(STYLES, b"")) or read_seal(parts.get(SEAL_PART, b"")) is None:
         raise ValueError("bukan draf tinjauan pbj-rules")
     if not {COMMENTS, TYPES, _RELATIONS} <= parts.keys():
         raise ValueError("draf tinjauan ini rusak")
@@ -45,10 +43,8 @@ def clean_copy(draft: bytes) -> bytes:
     parts[COMMENTS] = _OUR_COMMENT.sub(b"", parts[COMMENTS])
     if b"<w:comment " not in parts[COMMENTS]:
         _remove_part(parts, COMMENTS)
-    _remove_part(parts, WATERMARK)
     if STYLES in parts:
         parts[STYLES] = parts[STYLES].replace(COMMENT_STYLES, b"")
-    parts = {name: data.replace(WATERMARK_LINE, b"").replace(WATERMARK_RUN, b"") for name, data in parts.items()}
     if numbers & set(map(int, re.findall(r'<w:comment\w+ w:id="([0-9]+)"', body))):
         raise ValueError("draf ini sudah disimpan ulang oleh pengolah kata")
     return pack(reseal_parts(parts) if untouched else parts)
@@ -58,10 +54,9 @@ def _remove_part(parts: dict[str, bytes], name: str) -> None:
     """Remove a part and every reference to it as text, because parsing would change the other bytes."""
     parts.pop(name, None)
     parts[TYPES] = re.sub(rf'<Override PartName="/{name}"[^>]*/>'.encode(), b"", parts[TYPES])
-    pattern = rf'<Relationship Id="(\w+)"[^>]* Target="{name.removeprefix("word/")}"/>'
+    pattern = rf'<Relationship Id="\w+"[^>]* Target="{name.removeprefix("word/")}"/>'
     if relation := re.search(pattern.encode(), parts[_RELATIONS]):
         parts[_RELATIONS] = parts[_RELATIONS].replace(relation[0], b"")
-        parts[BODY] = re.sub(rb'<w:headerReference [^>]*r:id="%b"[^>]*/>' % relation[1], b"", parts[BODY])
 
 
 def paper_under_review(file: OpenedPaper) -> OpenedPaper:
@@ -73,16 +68,20 @@ def paper_under_review(file: OpenedPaper) -> OpenedPaper:
     ours = find_own_comments(parse(related["comments"])) if "comments" in related else set()
     if not ours and b"PBJ Teks Komentar" not in related.get("styles", b""):
         return file
-    pages, marked = [], False
+    pages = []
     for name in package.pages(file.body):
         root = parse(file.parts[name])
         for reference in [one for one in root.iter(w("commentReference")) if one.get(w("id")) in ours]:
             reference.getparent().remove(reference)
         if root.tag == w("hdr"):
-            marked |= _remove_watermarks(root)
+            remove_watermarks(root)
         if len(root) or name == file.body:  # else a header that held the watermark alone
             pages.append(words_of(write(root)))
-    return file._replace(pages=(*pages, *read_notes(file.parts, file.body))) if ours or marked else file
+    return (
+        file._replace(pages=(*pages, *read_notes(file.parts, file.body)))
+        if ours or find_watermark(file.parts)
+        else file
+    )
 
 
 def find_own_comments(comments: Element) -> set[str]:
@@ -94,20 +93,3 @@ def find_own_comments(comments: Element) -> set[str]:
 
 def _has_our_style(comment: Element) -> bool:
     return any(one.get(w("val"), "").lower() == "pbjtekskomentar" for one in comment.iter(w("pStyle")))
-
-
-def _remove_watermarks(header: Element) -> bool:
-    """Remove every shape that says only DRAF: saving may repeat it, or turn it into a text box."""
-    shapes = [one for run in header.iter(w("r")) for one in run.iterchildren(*_SHAPES) if is_watermark(one)]
-    lines = dict.fromkeys(line for shape in shapes for line in shape.iterancestors(w("p")))
-    for shape in shapes:
-        shape.getparent().remove(shape)
-    for line in lines:
-        if line.find(_OWN_LINE) is not None and not words_of(write(line)).words.strip():
-            line.getparent().remove(line)
-    return bool(shapes)
-
-
-def is_watermark(shape: Element) -> bool:
-    texts = (one.get("string", "") + (one.text or "").strip() for one in shape.iter("{*}textpath", "{*}t"))
-    return re.fullmatch("(?:DRAF)+", "".join(texts)) is not None

@@ -1,4 +1,4 @@
-"""Review drafts: the very papers, with a watermark and comments on the words that rules decided."""
+"""Review drafts: the very drafts, with comments on the words that rules decided."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from pbj_rules.documents.ooxml.seal import (
     read_seal,
     seal_part,
 )
+from pbj_rules.documents.ooxml.watermarks import copy_header_references
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import match_printed, touching
 from pbj_rules.documents.papers.grounds import list_groundless
@@ -164,7 +165,7 @@ def _review(
     xml, anchors = placed(
         body.replace(CODE_MARK, rendered.paper.kode), printouts[BODY], list_groundless(rendered.production, marked)
     )
-    parts[BODY] = xml.encode("utf-8")
+    parts[BODY] = copy_header_references(parts[BODY], xml.encode("utf-8"))
     provisional = describe_provisional(rendered)
     findings = [*list_findings(case, result, profile, rendered), *provisional] if has_findings else []
     comments = write_comments(explainer, anchors, profile, findings)

@@ -87,7 +87,8 @@ def write_papers(
 ) -> tuple[Path, ...]:
     """Write all papers, and return their paths. A failure changes nothing.
 
-    A file that a person has changed is never replaced: the new one is written beside it as ``NAME.baru.docx``.
+    An issued paper, or a file that a person has changed, is never replaced.
+    The new one is written beside it as ``NAME.baru.docx``.
 
     Args:
         papers: Their names may include a subfolder.

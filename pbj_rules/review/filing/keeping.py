@@ -23,6 +23,7 @@ __all__ = ["BESIDE", "free_name", "sealed_page", "spare_file"]
 # What the name of a file that another had to make way for ends in, before its kind.
 BESIDE: Final = ".baru"
 _KINDS: Final = ".docx", ".pdf", ".zip", ".html"
+_BLANK: Final = b'<w:highlight w:val="yellow"/>'
 _PAGE_SEAL: Final = re.compile(rb"<!-- pbj-rules ([0-9a-f]{64}) -->\n\Z")
 
 
@@ -37,12 +38,41 @@ def free_name(folder: str | PathLike[str], name: str, *others: str) -> str:
     return str(path)
 
 
-def spare_file(folder: str | PathLike[str], paper: Paper) -> Paper:
-    """Return a paper with a name under which it replaces nobody's work."""
-    file = Path(folder, paper.name)
-    if isfile(file) and _read(file) == paper.content:
-        return paper
-    return evolve(paper, name=free_name(folder, paper.name))
+def spare_file(folder: str | PathLike[str], paper: Paper, *others: str) -> Paper:
+    """Return a paper with a name under which it replaces nobody's work and no issued paper. See `free_name`."""
+    path = PurePosixPath(paper.name)
+    while _is_kept(Path(folder, path), paper) or any(
+        _is_changed(Path(folder, path.with_suffix(end))) for end in others
+    ):
+        path = path.with_stem(path.stem + BESIDE)
+    return evolve(paper, name=str(path))
+
+
+def _is_kept(file: Path, paper: Paper) -> bool:
+    """Return whether a paper must not take the place of a file."""
+    if not isfile(file) or (content := _read(file)) == paper.content:
+        return False
+    return not _is_as_written(file.name, content) or (file.suffix == ".docx" and _may_be_issued(content, paper))
+
+
+def _may_be_issued(content: bytes, successor: Paper) -> bool:
+    """A draft of 0.11.0 bears no mark. A sample may give way to its own case, as its office keeps no record."""
+    from pbj_rules.documents.ooxml.packing import BODY, unpack
+    from pbj_rules.documents.ooxml.properties import read_property
+    from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
+    from pbj_rules.documents.ooxml.watermarks import DRAFT, SAMPLE, find_watermark
+    from pbj_rules.review.approval.cover_sheet import SHEET
+
+    parts = unpack(content)
+    seal, watermark = read_seal(parts[SEAL_PART]), find_watermark(parts)
+    if seal is None or seal.paper == SHEET or watermark == DRAFT or _BLANK in parts[BODY]:
+        return False
+    if watermark != SAMPLE:
+        return True
+    try:
+        return read_property(parts, "subject") != read_property(unpack(successor.content), "subject")
+    except ValueError:  # it is no Word file
+        return True
 
 
 def sealed_page(page: bytes) -> bytes:

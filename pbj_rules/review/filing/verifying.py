@@ -15,6 +15,7 @@ from attrs import asdict, evolve, frozen
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.documents.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
 from pbj_rules.documents.ooxml.shown_words import marks_of
+from pbj_rules.documents.ooxml.watermarks import DRAFT, SAMPLE, find_watermark
 from pbj_rules.documents.ooxml.wording import TOLD
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import printable
@@ -30,6 +31,7 @@ __all__ = ["RecordStatus", "Verification", "mention_remarks", "verify_opened", "
 RecordStatus = Literal[
     "", "terbit", "tulisan-sama", "diubah", "diganti", "dibatalkan", "tidak-pernah-terbit", "tidak-tersimpan"
 ]
+_MARKED: Final = {DRAFT: "ini konsep yang belum terbit", SAMPLE: "ini naskah contoh, dengan kop kantor contoh"}
 _TRACKED: Final = frozenset({"ins", "del", "moveFrom", "moveTo"})
 _RECORD_KEYS: Final = ("catatan_kantor", "nomor", "tanggal", "kasus", "pengganti")
 
@@ -125,8 +127,10 @@ def verify_opened(opened: OpenedPaper, reference: CaseReference | None = None) -
     if own.putusan == "berubah" and _has_marks(paper, _TRACKED) and is_intact(opened, short_code(seal.content)):
         own = Finding("berubah", ("memuat perubahan terlacak; bila semuanya ditolak, tulisannya cocok dengan kode",))
     if under_review:
-        reason = "ini draf tinjauan: kodenya milik naskah di dalamnya, tanpa tanda air dan komentar"
+        reason = "ini draf tinjauan: kodenya milik naskah di dalamnya, tanpa komentar"
         own = Finding(own.putusan, (reason, *(own.alasan if own.putusan == "berubah" else ())))
+    elif watermark := find_watermark(opened.parts):
+        own = evolve(own, alasan=(*own.alasan, _MARKED[watermark]))
     if case is None:
         return Verification(opened.name, own.putusan, seal.paper, short_code(seal.content), alasan=own.alasan)
     verdict = worse(own.putusan, case.putusan)

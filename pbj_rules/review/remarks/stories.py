@@ -13,9 +13,9 @@ from pbj_rules.documents.ooxml.markup import Element, parse, w
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.page_text import COUNTED
 from pbj_rules.documents.ooxml.styles import StyleSheet
+from pbj_rules.documents.ooxml.watermarks import read_watermark
 from pbj_rules.documents.templates.looks import name_look
 from pbj_rules.errors import InputError
-from pbj_rules.review.approval.clean_copy import is_watermark
 from pbj_rules.review.redlines.versions import CHANGED, DELETED, INSERTED
 
 __all__ = [
@@ -229,7 +229,7 @@ class _Reader:
             return
         if name == "r":
             style = style._replace(is_struck=_is_struck(element, self.styles))
-        if name in ("drawing", "pict") and is_watermark(element):
+        if name in ("drawing", "pict") and read_watermark(element):
             return
         if name in ("tbl", "tr", "tc"):
             style = style._replace(place=self._enter_table(name, style.place))

@@ -22,6 +22,7 @@ from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.pictures import same_picture
 from pbj_rules.documents.ooxml.properties import read_issued_count
 from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, Seal, have_same_words, read_seal, short_code
+from pbj_rules.documents.ooxml.watermarks import DRAFT, find_watermark
 from pbj_rules.documents.ooxml.wording import TOLD, likeness, paragraphs_in
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.letters import Letter
@@ -193,10 +194,11 @@ class CaseReference:
             ids = ", ".join(dict.fromkeys(draft.id for draft in made)) or "tidak satu pun"
             reason = f"kasus `{self.case.kasus}` tidak menghasilkan naskah `{seal.paper}` (yang dihasilkan: {ids})"
             return Finding("berubah", (reason,))
-        names = [] if under_review else [f"{seal.paper}.{number}" for number in range(1, len(same_kind) + 1)]
+        is_draft = under_review or find_watermark(file.parts) == DRAFT
+        names = [] if is_draft else [f"{seal.paper}.{number}" for number in range(1, len(same_kind) + 1)]
         found = [compared for name in names for compared in self._compared_as_final(file, name)]
-        # A draft without a blank is the final paper, whose number the register must know.
-        found += [_compared(draft, file) for draft in same_kind if draft.kosong or self.issued or not found]
+        # Up to 0.11.0, a draft without a blank was the final paper, whose number the register must know.
+        found += [_compared(draft, file) for draft in same_kind if is_draft or draft.kosong or self.issued or not found]
         return max(found, key=lambda likeness: likeness[0])[1]  # the first of those that are equally like
 
     def sheet(self, file: str = "", profile_file: str = "") -> ReviewSheet:
