@@ -59,6 +59,9 @@ def test_hand_written_pages_teach_no_shortcut() -> None:
     for page, text in PAGES.items():
         if page == "README.md" or (page.startswith("docs/") and not page.startswith("docs/development/")):
             texts[page] = GENERATED.sub("", text)
+    # Only the calls that read no store are safe for cases that strangers send.
+    hosting = "docs/integration/applications.md"
+    texts[hosting] = re.sub(r"[Oo]ffice\.(?:evaluate|check|render)\b", "", texts[hosting])
     for name, text in texts.items():
         assert SHORTCUT.findall(text) == [], name
 
