@@ -69,12 +69,9 @@ def _build_table(names: Sequence[str], rows: Sequence[Row], headings: CaseHeadin
     """Return a batch as a table in which every row is a case. A value under a misspelt key refuses its row."""
     lines = [Row(0, tuple(names)), *(row for row in rows if row.cells)]
     table = read_typed_table(Sheet("", lines.__iter__), headings, REQUIRED, Choice(), Account())
+    if WHOLE_CASE not in table.fields:
+        table = headings.claim_misspelt(table)
     fields = list(table.fields)
-    if WHOLE_CASE not in fields:
-        doubted = {at for _, rivals in table.header.doubts for at in rivals}
-        for at, name in enumerate(names):
-            if not fields[at] and at not in doubted and _is_named(name) and headings.is_misspelt(name):
-                fields[at] = headings.columns.make_field(name)
     if names and not any(fields):  # then the first column is refused for what it holds; partitions come last
         fields[0] = WHOLE_CASE
     return Table(table.sheet, evolve(table.header, fields=tuple(fields), stated=stated, is_plain=True))

@@ -90,6 +90,16 @@ class CaseHeadings:
         is_known = self.find_field(heading) or find_alias(self.aliases, heading) is not None
         return not (is_known or self.columns.is_foreign(heading))
 
+    def claim_misspelt(self, table: Table) -> Table:
+        """Return a table that reads its misspelt columns too, so that a value under one refuses its row."""
+        fields = list(table.fields)
+        doubted = {at for _, rivals in table.header.doubts for at in rivals}
+        for at, name in enumerate(table.headings):
+            is_named = name and not name.startswith("__")  # pandas adds `__index_level_0__`
+            if not fields[at] and at not in doubted and is_named and self.is_misspelt(name):
+                fields[at] = self.columns.make_field(name)
+        return Table(table.sheet, evolve(table.header, fields=tuple(fields)))
+
     def refine(self, table: Table, account: Account) -> Table:
         """Decide the headings whose meaning depends on their cells or on other columns."""
         table = self._settle_parts(table)

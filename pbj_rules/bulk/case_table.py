@@ -11,7 +11,7 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.bulk.case_headings import CaseHeadings
-from pbj_rules.bulk.case_rows import RowReader, describe_unread, name_case
+from pbj_rules.bulk.case_rows import RowReader, name_case
 from pbj_rules.bulk.case_sheets import find_case_tables, list_required, read_typed_table, require_sound
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE
 from pbj_rules.bulk.parquet_files import open_part
@@ -73,7 +73,9 @@ class CaseTable:
         readers: dict[str, RowReader] = {}
         for unstated, sheets in found:
             table = evolve(unstated, header=evolve(unstated.header, stated=stated))
-            reader = RowReader.from_table(table, headings, _list_misspelt(table, headings))
+            if "kasus" in table.header.places:  # an export has many columns that are nearly a key
+                table = headings.claim_misspelt(table)
+            reader = RowReader.from_table(table, headings)
             headers |= dict.fromkeys(sheets, table.header)
             readers |= dict.fromkeys(sheets, reader)
             account.take(table.sheet.name, 0)
@@ -184,13 +186,6 @@ def _join_sheets(sheets: Sequence[Sheet]) -> Sheet:
 
 def _holds_whole_cases(table: Table) -> bool:
     return WHOLE_CASE in table.fields
-
-
-def _list_misspelt(table: Table, headings: CaseHeadings) -> list[str]:
-    """Return a warning for each column of named cases that is nearly a key. An export has many such columns."""
-    if "kasus" not in table.header.places:
-        return []
-    return [describe_unread(heading) for heading in table.unused if heading and headings.is_misspelt(heading)]
 
 
 def _count_blanks(account: Account, sheet: str, top: int) -> Callable[[int], None]:

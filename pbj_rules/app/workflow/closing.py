@@ -22,10 +22,6 @@ from pbj_rules.values.formatting import rupiah
 REOPENED: Final = "dibuka"
 _VERBS: Final = {CANCELLED: "membatalkan", ARCHIVED: "mengarsipkan", REOPENED: "membuka kembali"}
 _ANSWERS: Final = {True: "sudah dibayarkan", False: "tidak dibayarkan"}
-_ASSUMED: Final = (
-    "Pembatalan tidak menarik kembali pembayaran: {} dianggap sudah dibayarkan dan tetap dalam rekap. "
-    "Bila tidak dibayarkan, buka kembali paketnya, lalu batalkan dengan `dibayar`"
-)
 
 
 @frozen
@@ -50,7 +46,7 @@ class Closing:
         """Close a package that will not be procured.
 
         ``paid``: whether its issued payments were paid, for all or for each by its name. Paid ones stay in the recap.
-        Without it they count as paid, and `warnings` say so.
+        A package with an issued payment is not cancelled without it.
         """
         return self._set_state(number, who, CANCELLED, reason, seen, paid=paid)
 
@@ -94,9 +90,7 @@ class Closing:
             payments = list_payments(package) if state == CANCELLED else {}
             answers = _read_answers(payments, paid)
             summary = f"Paket {state or 'dibuka kembali'}"
-            if payments and paid is None:
-                warnings.append(_ASSUMED.format(", ".join(payments.values())))
-            elif payments:
+            if payments:
                 summary += "".join(f"; {payments[one]} {_ANSWERS[answers[one]]}" for one in payments)
             findings = collect_findings(package) if state else None
             findings = findings and findings | self.dump_review(access.kept, package)
@@ -130,9 +124,9 @@ def list_payments(package: Package) -> dict[str, str]:
 
 def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] | None) -> dict[str, bool]:
     """Raises InputError unless every payment, and nothing else, is answered."""
-    if not isinstance(paid, Mapping):
+    if paid is not None and not isinstance(paid, Mapping):
         return dict.fromkeys(payments, paid is not False)
-    answers = {PaperKey.from_name(name).name: answer for name, answer in paid.items()}
+    answers = {PaperKey.from_name(name).name: answer for name, answer in (paid or {}).items()}
     if unknown := sorted(answers.keys() - payments.keys()):
         message = f"`{unknown[0]}` bukan pembayaran yang terbit dalam paket ini"
         raise InputError.of(message, path="dibayar", kode="pilihan-tidak-dikenal")

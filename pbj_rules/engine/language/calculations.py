@@ -31,7 +31,6 @@ from pbj_rules.engine.language.texts import contains_part, contains_word, list_s
 from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_kind, list_nodes
 from pbj_rules.inputs.shapes import FIRST_DAY
 from pbj_rules.runtime.records import frozen
-from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.money import SEN
 from pbj_rules.values.numbers import round_decimal
 
@@ -62,10 +61,9 @@ class _RuleCompiler(Compiler):
 
 @frozen
 class _StrictCompiler(_RuleCompiler):
-    """Accepts no loose match of two texts. It notes each that it passes over, and the years whose holidays it reads."""
+    """Accepts no loose match of two texts. It notes each that it passes over."""
 
     loose_matches: list[str] = field(factory=list)
-    years: set[int] = field(factory=set)
 
     def contains(self, text: Any, *words: Any) -> bool:
         if contains_word(text, *words):
@@ -94,10 +92,6 @@ class _StrictCompiler(_RuleCompiler):
 
         return is_same_with_signs
 
-    def knows_year(self, year: int) -> bool:
-        self.years.add(year)
-        return super().knows_year(year)
-
 
 class Calculator:
     """A calculation, compiled. ``calendar``: gives the office's, if working days are counted."""
@@ -106,7 +100,7 @@ class Calculator:
         self.calculation = calculation
         self._compiler = _RuleCompiler(calendar)
         self._compute = self._compiler.compile_once(calculation.tree)
-        self._may_warn = any(map(_reads_text_or_holidays, list_nodes(calculation.tree)))
+        self._may_warn = any(map(_reads_text, list_nodes(calculation.tree)))
 
     def __call__(self, values: Values, lists: Collections) -> Any:
         """Return the value; None if it is unknown, or more than its kind can hold."""
@@ -118,7 +112,7 @@ class Calculator:
         return None
 
     def list_warnings(self, values: Values, lists: Collections) -> list[str]:
-        """Return the doubts about a value: it rests on a loose match of texts, or on a year with few holidays."""
+        """Return the doubts about a value: that it rests on a loose match of texts."""
         if not self._may_warn:
             return []
         strict = _StrictCompiler(self._compiler.calendar)
@@ -126,13 +120,6 @@ class Calculator:
         warnings = []
         if strict.loose_matches and strict_value != self._run(self._compute, values, lists):
             warnings += list(dict.fromkeys(strict.loose_matches))[:_MOST_NAMED]
-        for year in sorted(strict.years):
-            missing = strict.calendar().list_missing_holidays(year)
-            if missing:
-                warnings.append(
-                    f"hari libur nasional tahun {year} belum dikenal, sehingga {tanggal_panjang(missing[0])}, "
-                    "misalnya, dihitung hari kerja; tulis semuanya di bawah `kalender.libur` dalam profil kantor"
-                )
         return warnings
 
     def explain(self, values: Values, lists: Collections) -> str:
@@ -215,10 +202,8 @@ def _round_to_sen(amount: Decimal | Fraction) -> int | Decimal:
     return rounded if isinstance(rounded, int) else rounded.quantize(SEN, context=_EXACT)
 
 
-def _reads_text_or_holidays(part: Any) -> bool:
-    if isinstance(part, AddDays | DaysBetween):
-        return part.working
-    return isinstance(part, HasWords | Holiday) or get_kind(part) is Kind.TEXT
+def _reads_text(part: Any) -> bool:
+    return isinstance(part, HasWords) or get_kind(part) is Kind.TEXT
 
 
 def _describe_long_period(number: Any, unit: str) -> str:

@@ -105,10 +105,10 @@ class Calendar:
         return self.days_off.get(day) or (hari(day) if weekend else "")
 
     def knows(self, day: date) -> bool:
-        """Return whether the holidays of its year are known: shipped, or written by the office."""
+        """Return whether the holidays of its year are known: shipped, or written by the office beyond its own."""
         return day.year in self._known_years
 
-    def list_missing_holidays(self, year: int) -> list[date]:
+    def _list_missing_holidays(self, year: int) -> list[date]:
         """Return the holidays that every shipped year has on the same date, and that would be working days in this one.
 
         They show that the office has written only its local days off for a year.
@@ -121,7 +121,8 @@ class Calendar:
 
     @cached_property
     def _known_years(self) -> frozenset[int]:
-        return frozenset((*self.years, *(day.year for day in self.own.libur)))
+        written = {day.year for day in self.own.libur}
+        return frozenset((*self.years, *(year for year in written if not self._list_missing_holidays(year))))
 
     def after(self, day: date, number: int, *, working: bool = False) -> date:
         """The day that many days after another, which is not counted; before it for a negative number."""
