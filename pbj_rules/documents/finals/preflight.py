@@ -34,7 +34,7 @@ def check_output(paper: str, template: CompiledTemplate, changed: Mapping[str, b
     if _is_shipped(template.path, template.blocks) and looks_whole(changed):
         return []
     try:
-        faults = list(find_faults({**template.unpack(), **changed}, rendered=changed.keys()))
+        faults = list(find_faults({**template.files, **changed}, rendered=changed.keys()))
     except ValueError as error:
         faults = [("", str(error), "perkecil templat atau gambarnya")]
     file = str(template.path)

@@ -79,9 +79,9 @@ class FormPrintout(Printout):
         self.printed.append(bound)
         return Markup(VALUE.format(len(self.printed) - 1) + xml + VALUE_END)
 
-    def rounds(self, items: Iterable[Any], weight: int) -> list[Any]:
+    def rounds(self, items: Iterable[Any]) -> list[Any]:
         """The items of a loop, whose rows are remembered."""
-        self._lists.append(super().rounds(items, weight))
+        self._lists.append(super().rounds(items))
         return self._lists[-1]
 
     def loop_over(self) -> str:

@@ -15,9 +15,9 @@ from jinja2 import nodes
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
 from pbj_rules.documents.lint.page_reading import Source
 from pbj_rules.documents.templates.blocks import Call
+from pbj_rules.documents.templates.jinja.metering import MAX_NESTED, TOO_DEEP
+from pbj_rules.documents.templates.jinja.plain_tags import computes
 from pbj_rules.documents.templates.jinja.reach import find_reachable, list_keys, list_variables
-from pbj_rules.documents.templates.jinja.sandbox import COUNTED, MAX_NESTED, TOO_DEEP
-from pbj_rules.documents.templates.jinja.templating import needs_docxtpl
 from pbj_rules.documents.templates.signposts import signs_in, signs_on
 from pbj_rules.inputs.shapes import nearest, shown
 
@@ -73,7 +73,7 @@ class Tracer:
     _source: Source = field(factory=lambda: Source([]))
     _calls: tuple[str, ...] = ()
     _nested: int = 0
-    _is_full: bool = False  # whether docxtpl renders it
+    _is_full: bool = False  # whether it has more than plain tags
 
     def run(self, source: Source, calls: tuple[str, ...] = (), scope: Scope | None = None) -> None:
         """``calls``: the signs of the paragraphs that call it, where it is a block."""
@@ -81,7 +81,7 @@ class Tracer:
         outside = self._source, self._calls
         self._source, self._calls = source, calls
         scope = {} if scope is None else scope
-        if needs_docxtpl(source.template):
+        if computes(source.template):
             self._is_full = True
             read = list_variables(source.template)
             self.used.update(find_reachable(self.vocabulary or {}, read, list_keys(source.template)))
@@ -214,8 +214,6 @@ class Tracer:
                 return self._name(node, scope)
             case nodes.Getattr():
                 return self._part(node, node.attr, self._kind(node.node, scope))
-            case nodes.Filter() if node.name == COUNTED and node.node is not None:
-                return self._kind(node.node, scope)
             case nodes.Filter(name="atau", args=[fallback]) if node.node is not None:
                 return self._kind(nodes.Or(node.node, fallback, lineno=node.lineno), scope)
             case nodes.Const():
@@ -275,7 +273,7 @@ class Tracer:
                     of = self._part(node, name, of)
 
     def _method(self, node: nodes.Getattr, scope: Scope) -> None:
-        from pbj_rules.documents.templates.jinja.full_sandbox import METHODS
+        from pbj_rules.documents.templates.jinja.sandbox import METHODS
 
         self._kind(node.node, scope)
         if node.attr not in METHODS:
@@ -316,7 +314,7 @@ class Tracer:
             self._use(node.name)
             return node.name, self.vocabulary[node.name]
         if self._is_full:
-            from pbj_rules.documents.templates.jinja.full_sandbox import FUNCTIONS
+            from pbj_rules.documents.templates.jinja.sandbox import FUNCTIONS
 
             if node.name in FUNCTIONS:
                 return UNKNOWN

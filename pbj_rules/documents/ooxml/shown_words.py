@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from typing import Final
 
 from attrs import define, field
@@ -18,7 +19,7 @@ from pbj_rules.documents.ooxml.markup import SPACE, Element, parse
 from pbj_rules.documents.ooxml.page_text import BLOCKS, COUNTED, MARK, PageText, without_counters
 from pbj_rules.documents.ooxml.watermarks import remove_watermarks
 
-__all__ = ["are_plain", "hides_text", "marks_of", "paragraphs_of", "without_comments", "words_of"]
+__all__ = ["are_plain", "hides_text", "marks_of", "paragraphs_of", "read_words", "without_comments", "words_of"]
 
 _MAIN: Final = frozenset(
     {
@@ -40,6 +41,10 @@ _MARKED: Final = frozenset(
 )  # fmt: skip
 _STYLE_USES: Final = frozenset({"pStyle", "rStyle", "tblStyle", "basedOn"})
 _FIELD_PARTS: Final = frozenset({"fldChar", "fldSimple", "instrText"})
+# Most elements only format, and lxml passes over them far sooner than Python.
+_SPEAKING: Final = tuple(
+    f"{{*}}{name}" for name in ("t", "tab", "br", *BLOCKS, *_SIGNS, *_MARKED, *_FIELD_PARTS, "Fallback", "textpath")
+)
 _NUMBER: Final = re.compile(r"\s*(?:[0-9]{0,6}|[ivxlcdm]{0,12})\s*", re.IGNORECASE)
 _SPACES: Final = re.compile(r"[\t\n\r]")
 # Deeper than any that people nest; each level copies what is inside it.
@@ -51,15 +56,17 @@ _ANY_MARK: Final = re.compile(f"{MARK}([A-Za-z]+)[^{MARK}]*{MARK}")
 
 def words_of(data: bytes) -> PageText:
     """The words of a page. Raises lxml.etree.XMLSyntaxError."""
-    root = parse(data)
+    return read_words(parse(data))
+
+
+def read_words(root: Element) -> PageText:
+    """The words of a parsed page, or of a piece of one. A header loses its watermark."""
     if _local(root) == "hdr":
         remove_watermarks(root)
     walk = _Walk()
-    steps = etree.iterwalk(root, events=("start", "end"))
+    steps = etree.iterwalk(root, events=("start", "end"), tag=_SPEAKING)
     for event, element in steps:
-        if not isinstance(element.tag, str):
-            continue
-        name = _local(element)
+        name = _name_tag(element.tag)
         if name == "fldSimple":
             walk.simple_field(element, event)
         elif event == "end":
@@ -101,7 +108,7 @@ def hides_text(data: bytes, users: Iterable[bytes] | None = None) -> bool:
 
 
 def are_plain(data: bytes) -> bool:
-    """Whether `page_text` reads a page as `words_of` does: a property of its template."""
+    """Whether a page has only text, tabs, line breaks and page numbers: its code then counts empty paragraphs too."""
     xml = without_counters(etree.tostring(parse(data), encoding="unicode"))
     return all(map(_is_plain, etree.fromstring(xml).iter()))
 
@@ -239,7 +246,12 @@ def _local(element: Element) -> str | None:
     """The name of an element of the main Word namespace."""
     if element is None or not isinstance(element.tag, str):
         return None
-    space, _, name = element.tag[1:].partition("}")
+    return _name_tag(element.tag)
+
+
+@lru_cache(maxsize=512)
+def _name_tag(tag: str) -> str | None:
+    space, _, name = tag[1:].partition("}")
     return name if space in _MAIN else None
 
 

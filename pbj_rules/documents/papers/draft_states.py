@@ -90,7 +90,7 @@ def list_draft_states(inputs: DraftInputs, memo: Memo, confirmed: Collection[str
     """Return the state of each paper, from ``memo`` where it still holds. Raises InputError."""
     graph, states = ValueGraph(inputs.case, inputs.profile, None, inputs.papers), []
     for paper, template in zip(inputs.papers, map(make_loader(inputs.profile), inputs.papers), strict=True):
-        own = Memo() if template.needs_docxtpl else memo  # it may print an attachment, which is no part of the case
+        own = Memo() if template.computes else memo  # it may print an attachment, which is no part of the case
         # A state holds its template, so that id cannot come to mean another.
         state = own.get((paper.id, paper.number, id(template)), drop_origins, _describe, graph, paper, template)
         if confirmed or state.production is not paper:
@@ -107,7 +107,7 @@ def list_outlines(
     """Yield drafts with only what their warnings need, from ``memo`` where they still hold. Raises InputError."""
     graph = ValueGraph(inputs.case, inputs.profile, None, inputs.papers)
     for paper, template in zip(papers, map(make_loader(inputs.profile), papers), strict=True):
-        own = Memo() if template.needs_docxtpl else memo
+        own = Memo() if template.computes else memo
         outline = own.get(
             (paper.id, paper.number, id(template)), drop_origins, _outline, graph, paper, template, confirmed
         )

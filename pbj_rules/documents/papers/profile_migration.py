@@ -23,7 +23,7 @@ __all__ = ["REMOVED_KEYS", "add_units", "plan_unit_patterns", "read_profile_file
 
 _KIND: Final = "profil"
 _FOLLOWS_PATTERN: Final = "nomor_menurut_pola"
-REMOVED_KEYS: Final = (_FOLLOWS_PATTERN, "regulasi_untuk_program")
+REMOVED_KEYS: Final = (_FOLLOWS_PATTERN, "regulasi_untuk_program", "perender")
 _BEFORE_DATE: Final = re.compile(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)")
 
 
@@ -36,11 +36,10 @@ def read_profile_file(path: str | PathLike[str]) -> tuple[Node, bool]:
     node = strip_version(written, _KIND, fspath(path))
     if not isinstance(node.value, dict):
         return node, False
-    if written.value.get(KEY, Node(None)).value == current_tag(_KIND):
-        return node, True
+    is_current = written.value.get(KEY, Node(None)).value == current_tag(_KIND)
     follows_pattern = Flag.meant(node.value.get(_FOLLOWS_PATTERN, Node(None)).value)
     values = {key: value for key, value in node.value.items() if key not in REMOVED_KEYS}
-    return evolve(node, value=values), bool(follows_pattern)
+    return evolve(node, value=values), is_current or bool(follows_pattern)
 
 
 def plan_unit_patterns(profile: Profile) -> dict[str, str]:

@@ -19,11 +19,10 @@ from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.ooxml.list_numbers import format_count, number_paragraphs
 from pbj_rules.documents.ooxml.markup import SPACE, STRAIGHT_QUOTES, Element, parse_rendered, w
 from pbj_rules.documents.ooxml.package import write_rendered
-from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.packing import BODY, NOTES
 from pbj_rules.documents.ooxml.word_fields import UNRESOLVED, WordField, find_fields, read_text
 from pbj_rules.documents.templates.formulas import Formula, IncompleteError
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
-from pbj_rules.documents.templates.jinja.sandbox import NOTES
 
 __all__ = ["REFRESHED", "FieldResults", "refresh_fields"]
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from docxtpl import DocxTemplate
 
-from pbj_rules.documents.templates.jinja.sandbox import NOTES
+from pbj_rules.documents.ooxml.packing import NOTES
 
 _DECLARATION: Final = re.compile(r"\A<\?xml[^>]*>\s*")
 

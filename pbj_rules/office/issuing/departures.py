@@ -7,10 +7,11 @@ from typing import Any
 
 from pbj_rules.documents.fields.declared import REWORDINGS, Fields
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.package import write
 from pbj_rules.documents.ooxml.packing import BODY
-from pbj_rules.documents.ooxml.page_text import page_text
-from pbj_rules.documents.ooxml.shown_words import paragraphs_of
+from pbj_rules.documents.ooxml.shown_words import paragraphs_of, read_words
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues, index_place
 from pbj_rules.documents.templates.body_words import EMBEDDED
@@ -78,10 +79,13 @@ def list_reworded(binding: Binding, draft: IssuedPaper, content: bytes) -> list[
 
 def _select_terms(text: str, body: bytes) -> str:
     """Return the part of a draft's text that is the contract: without its cover, headers and footers."""
-    cover, bookmark, _ = body.decode().partition(EMBEDDED)
-    if not bookmark:
+    if EMBEDDED.encode() not in body:
         return ""
-    first, last = (len(list(paragraphs_of(page_text(xml).words))) for xml in (cover, body.decode()))
+    first = last = 0
+    for block in parse(body)[-1]:
+        if not first and EMBEDDED.encode() in write(block):
+            first = last
+        last += len(list(paragraphs_of(read_words(block).words)))
     return "\n".join(text.split("\n")[first:last])
 
 

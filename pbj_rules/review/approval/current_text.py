@@ -10,9 +10,9 @@ from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
+from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.packing import BODY
-from pbj_rules.documents.ooxml.page_text import page_text
-from pbj_rules.documents.ooxml.shown_words import paragraphs_of
+from pbj_rules.documents.ooxml.shown_words import paragraphs_of, read_words
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, write_places
@@ -28,7 +28,6 @@ from pbj_rules.review.approval.open_text import OpenText, drop_marks
 from pbj_rules.review.approval.reviewed_text import ReviewedText, read_text
 from pbj_rules.values.provisional import START, ProvisionalDay
 
-_ROW: Final = re.compile(r"<w:tr[ >].*?</w:tr>", re.DOTALL)
 _OPEN_NUMBER: Final = re.compile(r"[^\s(]*\[nomor[^\[\]]*\](?:\S*\w)?")  # where a review recorded only the text
 
 
@@ -132,9 +131,10 @@ class CurrentText:
 def _list_dated_rows(draft: Rendered) -> list[list[str]]:
     """Return the paragraphs of each table row that has a marked day, without the row's running number."""
     rows = []
-    for xml in _ROW.findall(draft.parts[BODY].decode()):
-        if START in xml:
-            first, *others = paragraphs_of(page_text(xml).words)
+    for row in parse(draft.parts[BODY]).iter(w("tr")):
+        words = read_words(row).words
+        if START in words:
+            first, *others = paragraphs_of(words)
             rows.append(others if first.rstrip(".").isdigit() else [first, *others])
     return rows
 

@@ -12,8 +12,9 @@ from attrs import frozen
 from pbj_rules.documents.checks.parameters import list_limits
 from pbj_rules.documents.fields.blanks import MARKED
 from pbj_rules.documents.fields.formulas.arithmetic import Later
-from pbj_rules.documents.ooxml.page_text import PageText, page_text
+from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import CODE_MARK
+from pbj_rules.documents.ooxml.shown_words import words_of
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
@@ -98,11 +99,7 @@ def number_decisions(result: Result) -> Iterator[tuple[str, Keputusan]]:
 
 def read_text(paper: Rendered) -> str:
     """Return its paragraphs, one a line: the body, then each different header, footer and part of notes."""
-    from pbj_rules.documents.ooxml.shown_words import words_of  # an XML parser, which only a review needs
-
-    plain = {part.name for part in paper.compiled.parts if part.plain}
-    pages = (page_text(xml.decode()) if name in plain else words_of(xml) for name, xml in paper.parts.items())
-    return _join_pages(pages, CODE_MARK)
+    return _join_pages(map(words_of, paper.parts.values()), CODE_MARK)
 
 
 def _list_days(source: ValueSource) -> dict[str, str]:

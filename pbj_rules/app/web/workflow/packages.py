@@ -208,7 +208,7 @@ def lead(package: Requested, p: str) -> Response:
         is_answered = fact in package.typed.fakta  # else the package's page asks it, if its path needs it
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}" if is_answered else "")
     if (paper := paper_with(package, p)) is not None:
-        is_typed_in_place = not package.drafts[paper].compiled.needs_docxtpl
+        is_typed_in_place = not package.drafts[paper].compiled.computes
         editor = f"/naskah/{paper}" if is_typed_in_place else f"/tahap?hanya={paper}&p={quote(p)}"
         return _to(package, "" if package.withholds(paper) else f"{editor}#{quote(p)}")
     if p == "paket.pagu":

@@ -19,6 +19,7 @@ from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
 from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached, PlacedBlank, Withheld
+from pbj_rules.documents.templates.jinja.filters import IS_BLANK, RESPELLING
 from pbj_rules.documents.templates.jinja.host_values import (
     AbsentValue,
     read_members,
@@ -37,7 +38,6 @@ from pbj_rules.documents.templates.jinja.operations import (
     read_captured,
 )
 from pbj_rules.documents.templates.jinja.printing import printable
-from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING
 from pbj_rules.documents.templates.jinja.sentences import SENTENCE_FILTERS, SentenceWriter
 from pbj_rules.engine.case.parts import MAX_AMOUNT, NIP, NPWP
 from pbj_rules.errors import InputError

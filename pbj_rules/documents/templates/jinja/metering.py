@@ -1,20 +1,24 @@
-"""Validates a template for `full_sandbox`, and adds hooks where Jinja's sandbox intercepts nothing."""
+"""Validates a template for the sandbox, and adds hooks where Jinja's sandbox intercepts nothing."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from typing import Any, Final
 
 from jinja2 import TemplateSyntaxError, nodes
 from jinja2.visitor import NodeTransformer
 
-from pbj_rules.documents.templates.jinja.sandbox import MAX_DEPTH, MAX_NESTED, TOO_DEEP
 from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["HOOK", "add_meters", "validate_tree"]
+__all__ = ["HOOK", "MAX_NESTED", "TOO_DEEP", "add_meters", "refuse_unreadable", "validate_tree"]
 
 HOOK: Final = "_hook"
+# Deeper than anything that a person can follow, and shallow enough for every compiler.
+MAX_NESTED: Final = 12
+MAX_DEPTH: Final = 60
+TOO_DEEP: Final = "tanda templat bersarang terlalu dalam"
 _REFUSED: Final[dict[type, str]] = {
     nodes.Include: "include",
     nodes.Import: "import",
@@ -25,10 +29,21 @@ _REFUSED: Final[dict[type, str]] = {
 }
 
 
+@contextmanager
+def refuse_unreadable() -> Iterator[None]:
+    """Raise TemplateSyntaxError for tags that overwhelm the parser or Python's compiler."""
+    try:
+        yield
+    except RecursionError as error:
+        raise TemplateSyntaxError(TOO_DEEP, 1) from error
+    except (ArithmeticError, MemoryError, SyntaxError, ValueError) as error:  # a number of a million digits is one
+        raise TemplateSyntaxError("tanda templat memuat nilai yang tidak dapat dibaca", 1) from error
+
+
 def validate_tree(
     node: nodes.Node, filters: Collection[str], tests: Collection[str], nested: int = 0, depth: int = 0
 ) -> None:
-    """Raise TemplateSyntaxError for what no renderer takes."""
+    """Raise TemplateSyntaxError for what a template may not hold."""
     if isinstance(node, nodes.Stmt) and "body" in node.fields:
         nested, depth = nested + 1, 0
     if nested > MAX_NESTED or depth > MAX_DEPTH:
@@ -68,7 +83,7 @@ def _name_refused(node: nodes.Node, filters: Collection[str], tests: Collection[
 
 
 def add_meters(tree: nodes.Template) -> nodes.Node:
-    """Return a noted tree whose output, loops and literals pass through the methods of `full_sandbox.Run`."""
+    """Return a noted tree whose output, loops and literals pass through the methods of `sandbox.Run`."""
     return _Meter().generic_visit(tree)
 
 

@@ -1,4 +1,4 @@
-"""Makes a parsed page record what it prints, for both renderers."""
+"""Makes a parsed page record what it prints."""
 
 from __future__ import annotations
 
@@ -9,15 +9,13 @@ from typing import Any, Final
 from attrs import define, field
 from jinja2 import nodes
 
-from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK
+from pbj_rules.documents.templates.jinja.filters import IS_BLANK
 from pbj_rules.documents.templates.jinja.sentences import take_lead_word, take_stop
 from pbj_rules.documents.templates.jinja.source_names import Scope, is_plain, list_name, names_of
 
 __all__ = ["Noter"]
 
 _LATEST_TAG: Final = re.compile(r"<([^<>]*+)(>?)[^<>]*+\Z")
-# docxtpl's way to write braces that are no tag.
-_ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 # Text of these is no text of the page.
 _UNSEEN: Final = ("w:instrText", "w:delText")
 _ORDERINGS: Final = frozenset({"gt", "gteq", "lt", "lteq"})
@@ -36,6 +34,7 @@ class Noter:
     sites: dict[tuple[str, ...], int] = field(factory=dict)
     _in_text: bool = True
     _in_run: bool = False
+    _open_tag: str = ""  # what stands before a value that is printed inside an element's tag
 
     def body(self, body: Sequence[nodes.Node], scope: Scope) -> list[nodes.Node]:
         """The statements with their notes."""
@@ -113,16 +112,28 @@ class Noter:
             # A search from the start is quadratic in a tag's length, and Word stores whole shapes in an attribute.
             if found := _LATEST_TAG.match(node.data, node.data.rfind("<")):
                 self._in_text = bool(found[2]) and not found[1].startswith(_UNSEEN)
+                self._open_tag = "" if found[2] else found[1]
                 self._in_run = self._in_text and found[1].partition(" ")[0] == "w:t"
-            return [nodes.TemplateData(_ESCAPED.sub(r"\1\2\3\4", node.data))]
+            elif ">" in node.data:
+                self._open_tag = ""
+            return [nodes.TemplateData(node.data)]
         site = self._site(names_of(node, scope))
         shown = node
         for compared in _list_compared(node.test) if isinstance(node, nodes.CondExpr) else ():
             shown = nodes.CondExpr(_test_blank(compared), compared, shown, lineno=node.lineno)
+        if self._open_tag:
+            return [_note("attribute", shown, site, _choose_stand_in(self._open_tag))]
         return [_note("commented" if self.commenting and self._in_text else "value", shown, site)]
 
     def _site(self, names: tuple[str, ...]) -> int:
         return self.sites.setdefault(names, len(self.sites))
+
+
+def _choose_stand_in(open_tag: str) -> str:
+    """Return what `cellbg` or `colspan` says for a blank, as Word opens no file with other text there."""
+    if open_tag.endswith('w:fill="'):
+        return "auto"
+    return "1" if open_tag.startswith("w:gridSpan") else ""
 
 
 def _alone(what: str, *given: Any) -> nodes.Output:

@@ -15,7 +15,7 @@ from jinja2.filters import FILTERS as JINJA_FILTERS
 
 from pbj_rules.documents.fields.blanks import ABSENT, Blank, PartlyBlank, Withheld
 from pbj_rules.documents.templates.jinja.budget import MAX_DIGITS, MAX_ITEMS, check_format, check_growth, require_size
-from pbj_rules.documents.templates.jinja.sandbox import RESPELLING, keep_blanks, respell_blanks, template_filters
+from pbj_rules.documents.templates.jinja.filters import RESPELLING, keep_blanks, respell_blanks, template_filters
 
 __all__ = [
     "ATTRIBUTES", "FILTERS", "OPERATORS", "TAKE_BLANKS", "calculate", "check_filter", "find_unknown", "normalize",

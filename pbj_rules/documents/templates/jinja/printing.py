@@ -16,6 +16,7 @@ __all__ = [
     "RESTART",
     "TemplateFaultError",
     "find_special",
+    "flatten",
     "printable",
     "properties_at",
     "told",
@@ -90,6 +91,11 @@ def told(value: Any) -> tuple[str, str]:
     text = value.unescape() if isinstance(value, Markup) else checked(str(value))
     xml = value if isinstance(value, Markup) else escape(text)
     return text, Markup(str(xml).replace("\n", _BREAK).replace("\t", _TAB))
+
+
+def flatten(xml: str) -> str:
+    """Return what `told` gave for a page as one line without the marks of blanks, as an attribute can hold it."""
+    return xml.replace(_BREAK, " ").replace(_TAB, " ").replace(OPEN, "").replace(CLOSE, "")
 
 
 def with_runs(xml: str) -> str:

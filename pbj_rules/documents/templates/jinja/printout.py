@@ -16,11 +16,10 @@ from pbj_rules.documents.templates.jinja.printing import find_special, told
 from pbj_rules.documents.templates.jinja.sentences import choose_lead_word, choose_stop
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 
-__all__ = ["BEGIN", "END", "VOCABULARY", "Item", "Printed", "Printout"]
+__all__ = ["BEGIN", "END", "PICTURES", "VOCABULARY", "Item", "Printed", "Printout"]
 
-# What all loops of one part may cost together, in nodes gone through: sixty bidders by twenty requirements are 1,200
-# rounds of some hundred.
-MAX_WORK: Final = 2_000_000
+# The rounds of all loops of one part together: sixty bidders by twenty requirements are 1,200.
+MAX_ROUNDS: Final = 2_000_000
 # The signs of one part; a paper of a hundred pages has some hundred thousand.
 MAX_SIGNS: Final = 20_000_000
 # Where words that a rule decided begin and end, in a page that is to be commented.
@@ -32,6 +31,8 @@ END: Final = "<?pbj-akhir {}?>"
 GUARD: Final = "<?pbj-jaga {}?>"
 # The key of a context's `Vocabulary`; no template can name it.
 VOCABULARY: Final = "_kosakata"
+# Likewise that of its `CasePictures`.
+PICTURES: Final = "_gambar"
 
 
 class Vocabulary(Protocol):
@@ -92,7 +93,7 @@ class Printout:
         self._opened: list[int | None] = []
         self.vocabulary: Vocabulary | None = None
         self._round: _Round | None = None
-        self._work = MAX_WORK
+        self._work = MAX_ROUNDS
         self._signs = MAX_SIGNS
 
     def values(self) -> Iterator[Printed]:
@@ -131,15 +132,10 @@ class Printout:
         if self._signs < 0:
             raise ValueError(f"naskah menjadi lebih panjang dari {MAX_SIGNS} huruf")
 
-    def rounds(self, items: Iterable[Any], weight: int) -> list[Any]:
-        """The items of a loop as a list. ``weight``: what a round of it costs.
-
-        Raises ValueError when all loops together have cost too much.
-        """
-        if not isinstance(items, list | tuple):
-            raise TypeError("`for` hanya atas daftar")
+    def rounds(self, items: Iterable[Any]) -> list[Any]:
+        """The items of a loop as a list. Raises ValueError when all loops together have had too many."""
         found = [*items]
-        self._work -= (len(found) + 1) * weight
+        self._work -= len(found) + 1
         if self._work < 0:
             raise ValueError("perulangan templat terlalu banyak; kurangi `for` di dalam `for`")
         return found

@@ -1,4 +1,4 @@
-"""Gives each round of a loop its own footnotes and endnotes: a note can be cited only once."""
+"""Makes the footnotes and endnotes follow their references: one for each round of a loop, none for a hidden one."""
 
 from __future__ import annotations
 
@@ -14,20 +14,23 @@ from pbj_rules.documents.ooxml.packing import BODY, MAX_TEMPLATE_BYTES
 from pbj_rules.documents.ooxml.sections import read_number
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 
-__all__ = ["copy_repeated_notes"]
+__all__ = ["match_notes"]
 
 _REFERENCE: Final = r'<w:{}Reference [^>]*?w:id="([^"]*)"'
 
 
-def copy_repeated_notes(parts: Mapping[str, bytes]) -> dict[str, bytes]:
+def match_notes(parts: Mapping[str, bytes]) -> dict[str, bytes]:
     """Return the parts of a rendered paper that change."""
     made: dict[str, bytes] = {}
     for kind in ("footnote", "endnote"):
         name, cited = f"word/{kind}s.xml", re.findall(_REFERENCE.format(kind).encode(), parts[BODY])
-        if name not in parts or len(cited) == len(set(cited)):
+        if name not in parts:
             continue
-        body, root = parse_rendered(made.get(BODY, parts[BODY])), parse_rendered(parts[name])
+        root = parse_rendered(parts[name])
         notes = {note.get(w("id")): note for note in root.iter(w(kind))}
+        if cited == [number.encode() for number, note in notes.items() if note.get(w("type"), "normal") == "normal"]:
+            continue
+        body = parse_rendered(made.get(BODY, parts[BODY]))
         if len(cited) * max((len(write_rendered(one)) for one in notes.values()), default=0) > MAX_TEMPLATE_BYTES:
             raise TemplateFaultError("catatan kaki dalam perulangan terlalu banyak; pindahkan ke luar `for`", "")
         # LibreOffice pairs references and notes by their order, whatever their ids.
