@@ -9,7 +9,6 @@ from io import BytesIO
 from typing import Any, Final
 
 from attrs import frozen
-from docx.image.image import Image
 from docx.shared import Mm
 from docxtpl import InlineImage, RichText
 
@@ -25,6 +24,7 @@ _OPTIONS: Final = {
     "highlight": _COLOUR,
     "size": "[0-9]{1,3}",
 }
+_PICTURE_FORMATS: Final = ("JPEG", "PNG", "GIF", "BMP", "TIFF")  # those of python-docx
 _USUAL_MM: Final = 140
 _LARGEST_MM: Final = 500
 
@@ -68,12 +68,14 @@ class Picture:
                 raise ValueError(f"ukuran gambar “{name:.80}” harus 1 sampai {_LARGEST_MM} milimeter")
         if width is None and height is None:
             width = height = _USUAL_MM
+        from PIL import Image  # few papers have a picture
+
         try:
-            image = Image.from_blob(content)
-            scale = min(float(width or _LARGEST_MM) / image.px_width, float(height or _LARGEST_MM) / image.px_height)
-        except Exception:  # python-docx has no common error for damaged pictures
+            content, (across, down) = _turn_upright(content)
+        except (OSError, SyntaxError, ValueError, Image.DecompressionBombError):
             return None
-        return cls(content, image.px_width * scale, image.px_height * scale)
+        scale = min(float(width or _LARGEST_MM) / across, float(height or _LARGEST_MM) / down)
+        return cls(content, across * scale, down * scale)
 
     def write(self, template: Any) -> str:
         """Add it to the part that docxtpl is rendering, and return its run."""
@@ -84,3 +86,22 @@ class Picture:
 
     def __repr__(self) -> str:
         raise TypeError("gambar hanya dapat dicetak; beri tanda sendiri")
+
+
+def _turn_upright(content: bytes) -> tuple[bytes, tuple[int, int]]:
+    """Return a picture as a viewer shows it, in a file that python-docx takes, with its size in pixels."""
+    from PIL import ExifTags, Image, ImageOps
+
+    with Image.open(BytesIO(content), formats=_PICTURE_FORMATS) as image:
+        is_turned = image.getexif().get(ExifTags.Base.Orientation, 1) != 1
+        is_jpeg = image.format in ("JPEG", "MPO")
+        # python-docx knows a JPEG only by these marks.
+        if not is_turned and (not is_jpeg or content[6:10] in (b"JFIF", b"Exif")):
+            return content, image.size
+        upright = ImageOps.exif_transpose(image)
+    written = BytesIO()
+    if is_jpeg:
+        upright.convert("RGB").save(written, "JPEG", quality=95, icc_profile=upright.info.get("icc_profile"))
+    else:
+        upright.save(written, "PNG")
+    return written.getvalue(), upright.size
