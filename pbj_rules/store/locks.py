@@ -44,6 +44,7 @@ __all__ = [
     "Lock",
     "defer",
     "is_shared",
+    "limit_wait",
     "lock",
     "lock_briefly",
     "lock_commit",
@@ -98,7 +99,7 @@ def lock_office(connection: Connection, timeout: float, packages: Iterable[int] 
     """Begin a transaction that holds these packages, or with None the whole office."""
     calls = [f"pg_advisory_xact_lock{'' if packages is None else '_shared'}({_OFFICE})"]
     calls += (f"pg_advisory_xact_lock({Lock.PACKAGE:d}, {key})" for key in _sort_keys(packages or ()))
-    limits = f"{_limit_wait(timeout)}; SELECT {_set_lease()}"
+    limits = f"{limit_wait(timeout)}; SELECT {_set_lease()}"
     connection.exec_driver_sql("; SELECT ".join((limits, *calls)))
     connection.info[_SHARE] = None if packages is None else _Share(connection.get_transaction())
 
@@ -119,9 +120,8 @@ def lock(connection: Connection, kind: Lock, keys: Iterable[int | str] = (0,), *
                 raise _ContendedError
 
 
-def lock_unshared(connection: Connection, kind: Lock, key: str, timeout: float) -> None:
+def lock_unshared(connection: Connection, kind: Lock, key: str) -> None:
     """Wait for a lock in a transaction on PostgreSQL that holds nothing of the office."""
-    connection.exec_driver_sql(_limit_wait(timeout))
     connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({kind:d}, {_sort_keys([key])[0]}), {_set_lease()}")
 
 
@@ -178,7 +178,8 @@ def lock_commit(connection: Connection, *, has_events: bool) -> None:
     connection.info.pop(_SHARE, None)
 
 
-def _limit_wait(timeout: float) -> str:
+def limit_wait(timeout: float) -> str:
+    """Return the statement that limits every wait for a lock, until the transaction ends."""
     return f"SET LOCAL lock_timeout = {max(int(timeout * 1000), 1)}"  # 0 would wait for ever
 
 

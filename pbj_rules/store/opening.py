@@ -14,7 +14,7 @@ from typing import Any, Final, Protocol
 from weakref import WeakValueDictionary
 
 from attrs import evolve, field, frozen
-from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, inspect
+from sqlalchemy import URL, Connection, Engine, NullPool, create_engine, event, inspect
 from sqlalchemy.exc import OperationalError
 
 from pbj_rules.documents.papers.letters import IssuedPaper
@@ -29,7 +29,7 @@ from pbj_rules.store.cases import CaseFiles
 from pbj_rules.store.connections import connect, find_held, hold, keep_alive
 from pbj_rules.store.events import Event, EventLog, commit_events, notify, subscribe
 from pbj_rules.store.faults import busy, missing_store, saying
-from pbj_rules.store.locks import MOST_NAMES, Lock, lock, lock_commit, lock_office, lock_unshared, try_lock
+from pbj_rules.store.locks import MOST_NAMES, Lock, limit_wait, lock, lock_commit, lock_office, lock_unshared, try_lock
 from pbj_rules.store.numbers import GivenNumber, Numbering
 from pbj_rules.store.package_list.listing import Listing
 from pbj_rules.store.package_list.purchases import PurchaseBook
@@ -224,7 +224,7 @@ class Store:
     def writing_aside(self, table: str) -> Iterator[Connection]:
         """A transaction on PostgreSQL for one table of `shared`, which waits for no writer of the office."""
         with self._opened(to_write=True) as connection:
-            lock_unshared(connection, Lock.SHARED, table, self.timeout)
+            lock_unshared(connection, Lock.SHARED, table)
             yield connection
             connection.commit()
 
@@ -272,6 +272,7 @@ class Store:
                     connection.exec_driver_sql(f"PRAGMA busy_timeout = {int(self.timeout * 1000)}")
             else:
                 lock_office(connection, seconds, ())
+                is_current(connection)  # waits for a lock on the tables
                 lock_commit(connection, has_events=True)
 
     def numbers(self) -> tuple[GivenNumber, ...]:
@@ -438,6 +439,9 @@ def _create_engine(store: Store, *, to_write: bool, immutable: bool) -> Engine:
     if "connect_timeout" not in store.address.query:  # these arguments override the address
         server["connect_timeout"] = 10
     try:
-        return create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)
+        engine = create_engine(store.address, pool_pre_ping=True, connect_args=server, **most)
     except ModuleNotFoundError:
         raise explain_missing_extra("PostgreSQL", "psycopg", "postgresql") from None
+    # For each transaction, since a pooler in between keeps no setting of a session.
+    event.listen(engine, "begin", lambda connection: connection.exec_driver_sql(limit_wait(store.timeout)))
+    return engine
