@@ -192,7 +192,7 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
         creationflags=NO_WINDOW,
     )
     try:
-        process.communicate(timeout=seconds)
+        output, _ = process.communicate(timeout=seconds)
     except subprocess.TimeoutExpired as error:
         raise InputError.of(
             f"LibreOffice tidak selesai dalam {seconds:.0f} detik dan dihentikan",
@@ -203,6 +203,14 @@ def _convert(soffice: Path, folder: Path, names: Sequence[str], seconds: float) 
         # Also where it has ended by itself: what it started must not outlive it.
         _kill(process)
         _remove_socket(profile)
+    said = output.decode(errors="replace").strip().splitlines()
+    # It also ends with 0 after a failed write.
+    if process.returncode or any("impl_store" in line for line in said):
+        raise InputError.of(
+            f"LibreOffice sendiri gagal (status {process.returncode}): {said[-1] if said else 'tanpa pesan':.300}",
+            remedy="periksa memori, ruang disk dan pemasangan LibreOffice, atau jalankan tanpa PDF",
+            kode="pdf-gagal",
+        )
 
 
 def _kill(process: subprocess.Popen[bytes]) -> None:
