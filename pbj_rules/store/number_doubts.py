@@ -47,11 +47,22 @@ def find_last_restore(connection: Connection) -> str | None:
 
 
 def describe_doubts(
-    connection: Connection, profile: Profile, letter: Letter, year: int, number: int, *, typed: bool
+    connection: Connection,
+    profile: Profile,
+    letter: Letter,
+    year: int,
+    number: int,
+    *,
+    typed: bool,
+    roster: Roster | None = None,
 ) -> str:
-    """Return what is doubtful about the running number of a paper that is not stored yet; empty if nothing is."""
-    roster = Roster.load(connection)
-    roster.apply_profile(profile)
+    """Return what is doubtful about the running number of a paper that is not stored yet; empty if nothing is.
+
+    ``roster``: the units with the profile applied, if they are loaded already.
+    """
+    if roster is None:
+        roster = Roster.load(connection)
+        roster.apply_profile(profile)
     unit = roster.add(letter.office)
     own = NUMBERS.c.kasus.in_(select(CASES.c.id).where(CASES.c.nama == letter.case))
     being_issued = own & (NUMBERS.c.asal == "") & ~exists().where(SAME_PAPER).correlate(NUMBERS)

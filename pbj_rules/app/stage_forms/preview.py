@@ -33,7 +33,6 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.doubts import DATE, Candidate, Doubt, Subject, Viewer
 from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.refusal import list_questions
-from pbj_rules.store import Kept
 from pbj_rules.values.formatting import tanggal_panjang
 
 _T = TypeVar("_T")
@@ -257,7 +256,8 @@ class SetPreview:
         stored, today = self.package.stored, self.session.now().date()
         with self.session.open_access() as access:
             kept = access.kept
-            papers = [_describe_draft(one, kept) for one in self.sheets]
+            forecasts = {sheet.prepared: NumberForecast(sheet.prepared, kept) for sheet in self.sheets}
+            papers = [_describe_draft(sheet, forecasts[sheet.prepared]) for sheet in self.sheets]
             line = self._line or kept.purchases.get_line(stored.id)
             if self.package.withheld:  # the amount may follow from a secret; the gate tells whoever may issue
                 line = None
@@ -372,10 +372,10 @@ def _locate_day(sheet: Sheet) -> str:
     return draft.values.typed.locate_entry(*PaperKey.from_name(sheet.name), "tanggal")
 
 
-def _describe_draft(sheet: Sheet, kept: Kept) -> Candidate:
+def _describe_draft(sheet: Sheet, forecast: NumberForecast) -> Candidate:
     form = sheet.form
     assert form.draft is not None  # a preview has no issued paper
-    number_doubt = NumberForecast(sheet.prepared, kept).question_number(form.draft)
+    number_doubt = forecast.question_number(form.draft)
     return Candidate(form.draft, sheet.name, tuple(form.unstated), number_doubt, form.unchosen, form.sources)
 
 

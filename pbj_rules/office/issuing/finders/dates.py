@@ -115,9 +115,10 @@ def _find_far_later_days(subject: Subject) -> dict[str, date]:
     connection = subject.kept.connection
     roster = Roster.load(connection)
     latest_by_series: dict[Hashable, date | None] = {}  # under one book, a whole set has the same series
+    graphs = {view: view.papers.build_graph() for view in {subject.get_view(paper) for paper, _ in old_days}}
     later_days = {}
     for paper, day in old_days:
-        graph = subject.get_view(paper).papers.build_graph()
+        graph = graphs[subject.get_view(paper)]
         letter = graph.register.letter(graph.produced[paper.key], day)
         counter = find_counter(roster, graph.profile, letter.office, letter.paper, day.year)
         if counter.key not in latest_by_series:
