@@ -18,7 +18,6 @@ tests/app/packages/test_warm_desk.py. That compares what users see with and with
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date, datetime
@@ -28,6 +27,7 @@ from threading import Lock
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 from attrs import define, evolve, field
+from cachetools import LRUCache
 
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.model import Engine
@@ -167,20 +167,18 @@ class EditCaches:
     """The caches of the most recently used views, limited in number and by the size of their files."""
 
     def __init__(self, views: int = _MOST_VIEWS, characters: int = _MOST_CHARACTERS) -> None:
-        self._views, self._characters = views, characters
-        self._caches: OrderedDict[Hashable, EditCache] = OrderedDict()
+        def weigh_cache(cache: EditCache) -> float:
+            return min(max(cache.size, characters / views), characters)
+
+        self._caches = LRUCache[Hashable, EditCache](characters, weigh_cache)
         self._lock = Lock()
 
     def get(self, view: Hashable) -> EditCache:
         """Return the cache of a view. A new one displaces the least recently used."""
         with self._lock:
-            if view not in self._caches:
-                size = sum(one.size for one in self._caches.values())
-                while self._caches and (len(self._caches) >= self._views or size > self._characters):
-                    size -= self._caches.popitem(last=False)[1].size
-                self._caches[view] = EditCache()
-            self._caches.move_to_end(view)
-            return self._caches[view]
+            cache = self._caches.get(view) or EditCache()
+            self._caches[view] = cache  # weighs it again: it has read a file since
+            return cache
 
     def clear(self) -> None:
         """Drop them all."""

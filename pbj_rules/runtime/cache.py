@@ -192,15 +192,10 @@ def _folder() -> Path | None:
     named = os.environ.get(_SWITCH)
     if named is not None:
         return Path(named, _SUBFOLDER) if named else None
-    # Spelt out here: the library for it takes as long to import as a paper takes to render.
-    home = os.path.expanduser("~")
-    if sys.platform == "win32":
-        base = os.environ.get("LOCALAPPDATA", "")
-    elif sys.platform == "darwin":
-        base = os.path.join(home, "Library", "Caches")
-    else:
-        base = os.environ.get("XDG_CACHE_HOME") or os.path.join(home, ".cache")
-    return Path(base, "pbj-rules", _SUBFOLDER) if os.path.isabs(base) else None
+    from platformdirs import user_cache_path  # not needed where the folder is named
+
+    base = user_cache_path("pbj-rules", appauthor=False, opinion=False)
+    return base / _SUBFOLDER if base.is_absolute() else None
 
 
 def _is_prebuilt(entry: os.stat_result, folder: Path, name: str) -> bool:

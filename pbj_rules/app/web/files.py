@@ -50,7 +50,6 @@ class Upload:
 async def read_upload(request: Request, _: SignedIn) -> Upload:
     """Read a multipart form, or any other body as one file without a name."""
     if not request.headers.get("content-type", "").lower().startswith("multipart/"):
-        request.state.is_raw_body = True  # curl labels any body a form
         return Upload([("", await request.body())], {})
     async with open_form(request) as form:
         parts = form.multi_items()

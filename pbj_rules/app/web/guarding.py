@@ -14,7 +14,6 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from pbj_rules.app.web.access import READING, opened, who_asks
-from pbj_rules.app.web.form_encoding import has_broken_text
 from pbj_rules.app.web.refusing import refusal
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB, MAX_TABLE_REQUEST, RESTORE
 from pbj_rules.errors import InputError, StoreUnavailableError
@@ -59,7 +58,7 @@ class Guard:
             answer = refusal(request, 403, _explain_origin(request))
         else:
             answer = await opened(request) or self.app
-        await answer(scope, _validate_form(request, _limited(request, receive)), _with_headers(request, send))
+        await answer(scope, _limited(request, receive), _with_headers(request, send))
 
     def _is_ours(self, request: Request) -> bool:
         host = _HOST.fullmatch(request.headers.get("host", "").lower())
@@ -142,24 +141,6 @@ def _limited(request: Request, receive: Receive) -> Receive:
                 raise HTTPException(401)
         except StoreUnavailableError as error:  # FastAPI would call it a broken body
             raise HTTPException(503) from error
-        return message
-
-    return received
-
-
-def _validate_form(request: Request, receive: Receive) -> Receive:
-    """Refuse a form with broken text before its last chunk reaches the route."""
-    chunks: list[bytes] = []
-    state = request.state  # shared with the route
-
-    async def received() -> Message:
-        message = await receive()
-        if getattr(state, "is_raw_body", False):
-            return message
-        chunks.append(message.get("body", b""))
-        is_last = message["type"] == "http.request" and not message.get("more_body")
-        if is_last and has_broken_text(request.headers.get("content-type", ""), b"".join(chunks)):
-            raise HTTPException(400)
         return message
 
     return received

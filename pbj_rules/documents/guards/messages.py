@@ -11,7 +11,16 @@ from attrs import evolve
 from pbj_rules.documents.fields.guard_terms import GuardTerms
 from pbj_rules.documents.guards.declared_values import Slip
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import EMPTY_TEXT, MISSED_DEADLINE, ODD_AMOUNT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+from pbj_rules.engine.result import (
+    EMPTY_TEXT,
+    GARBLED_TEXT,
+    MISSED_DEADLINE,
+    ODD_AMOUNT,
+    ODD_ID,
+    REPEATED_ROW,
+    Bunyi,
+    Pemeriksaan,
+)
 from pbj_rules.inputs.paper_keys import find_paper
 
 __all__ = ["add_slips"]
@@ -118,7 +127,7 @@ def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:
 
 def _tells(finding: Pemeriksaan, slip: Slip, terms: GuardTerms) -> bool:
     """Many checks name a firm or a NIP only to say whom they mean, so none speaks for the guards of texts."""
-    if slip.id in (EMPTY_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
+    if slip.id in (EMPTY_TEXT, GARBLED_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
         return False
     if slip.id == REPEATED_ROW:
         is_miscounted = finding.tingkat == "salah" and slip.places[0].rpartition("[")[0] in finding.conflicting

@@ -1,14 +1,15 @@
-"""Doubts a text that is only a program's empty value, and an id of the wrong length."""
+"""Doubts a text that is only a program's empty value, one with garbled letters, and an id of the wrong length."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import lru_cache
 from typing import Final
 
 from pbj_rules.documents.fields.guard_terms import GuardTerms, is_named
 from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip
-from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, Pemeriksaan
+from pbj_rules.engine.result import EMPTY_TEXT, GARBLED_TEXT, ODD_ID, Pemeriksaan
 from pbj_rules.values.formatting import NIK_DIGITS, NIP_DIGITS, NO_NIP, kapital_awal, keep_digits, npwp
 from pbj_rules.values.npwp import has_assumed_zeros, parse_mask
 
@@ -27,6 +28,12 @@ def doubt_text(stated: DeclaredValue, terms: GuardTerms) -> Slip | None:
             "Isi yang sebenarnya, atau kosongkan."
         )
         return Slip(EMPTY_TEXT, (stated.place,), message, is_certain=True)
+    if _is_garbled(text):
+        message = (
+            f"{kapital_awal(stated.title)} memuat huruf yang rusak waktu disalin atau disimpan: “{text:.80}”. "
+            "Ketik ulang huruf itu."
+        )
+        return Slip(GARBLED_TEXT, (stated.place,), message)
     kind = find_id_kind(stated.name, stated.entry.kind, terms)
     if kind == "NPWP" and has_assumed_zeros(text):
         message = (
@@ -69,6 +76,15 @@ def _find_named_id(name: str, nips: tuple[str, ...], npwps: tuple[str, ...], nik
         if is_named(name, patterns):
             return kind
     return ""
+
+
+def _is_garbled(text: str) -> bool:
+    """Return whether a text has a replacement character, or is UTF-8 that was read as Windows-1252."""
+    if text.isascii():
+        return False
+    with suppress(UnicodeError):
+        return text.encode("cp1252").decode() != text
+    return "\ufffd" in text
 
 
 def _is_whole(text: str, kind: str) -> bool:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta
 from os.path import getmtime
+from typing import TYPE_CHECKING
 
 from attrs import frozen
 
@@ -12,9 +12,11 @@ from pbj_rules.documents.schedule.stages import Schedule
 from pbj_rules.documents.schedule.wording import limit_said, shown_stages
 from pbj_rules.engine.regulation.deadlines import Limit
 
+if TYPE_CHECKING:  # imported where it is used: every desk needs `Revision`
+    from icalendar import Event
+
 __all__ = ["Revision", "schedule_calendar"]
 
-_LONGEST = 74  # bytes of a line, which may have 75 with the blank that begins a folded one
 _EPOCH = datetime(2020, 1, 1, tzinfo=UTC)  # seconds since then fit SEQUENCE, a 32-bit integer
 
 
@@ -35,49 +37,37 @@ class Revision:
 
 def schedule_calendar(schedule: Schedule, revision: Revision | None = None) -> bytes:
     """The file: an event for each stage, and one for each limit, on its last day."""
+    from icalendar import Calendar
+
     revision = revision or Revision(schedule.kasus, 0, datetime.combine(schedule.mulai, _EPOCH.timetz()))
-    lines = ["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//pbj-rules//pbj-jadwal 1//ID", "CALSCALE:GREGORIAN"]
+    calendar = Calendar(version="2.0", prodid="-//pbj-rules//pbj-jadwal 1//ID", calscale="GREGORIAN")
     for stage in shown_stages(schedule):
         name = f"{stage.baris.replace('/', '-')}-{stage.kunjungan}"
         if stage.mulai is not None and stage.selesai is not None and stage.waktu:
-            lines += _event(schedule, revision, name, stage.mulai, stage.selesai, stage.judul, stage.baris)
+            event = _build_event(schedule, revision, name, stage.mulai, stage.selesai, stage.judul, stage.baris)
+            calendar.add_component(event)
         for limit in stage.tenggat:
             first = limit.selesai if limit.batas == Limit.MOST else limit.mulai
             words = f"{limit_said(limit)}. {limit.menurut}: {limit.kutipan}" if limit.menurut else limit_said(limit)
-            lines += _event(
-                schedule, revision, f"{name}-{limit.id}", first, limit.selesai, f"Tenggat: {limit.judul}", words
-            )
-    return "".join(f"{folded}\r\n" for line in (*lines, "END:VCALENDAR") for folded in _folded(line)).encode()
+            title = f"Tenggat: {limit.judul}"
+            event = _build_event(schedule, revision, f"{name}-{limit.id}", first, limit.selesai, title, words)
+            calendar.add_component(event)
+    return bytes(calendar.to_ical())
 
 
-def _event(
+def _build_event(
     schedule: Schedule, revision: Revision, name: str, first: date, last: date, title: str, words: str
-) -> Iterator[str]:
+) -> Event:
+    from icalendar import Event
+
     case = "".join(sign if sign.isalnum() and sign.isascii() else "-" for sign in revision.name)
-    yield "BEGIN:VEVENT"
-    yield f"UID:{case}-{name}@pbj-rules"
-    yield f"DTSTAMP:{revision.time.astimezone(UTC):%Y%m%dT%H%M%S}Z"
-    yield f"SEQUENCE:{revision.sequence}"
-    yield f"DTSTART;VALUE=DATE:{first:%Y%m%d}"
-    yield f"DTEND;VALUE=DATE:{last + timedelta(days=1):%Y%m%d}"  # the day after the last
-    yield f"SUMMARY:{_escaped(title)}"
-    yield f"DESCRIPTION:{_escaped(f'{schedule.kasus}: {words}')}"
-    yield "TRANSP:TRANSPARENT"
-    yield "END:VEVENT"
-
-
-def _escaped(text: str) -> str:
-    for sign in "\\;,":
-        text = text.replace(sign, f"\\{sign}")
-    return text.replace("\n", "\\n")
-
-
-def _folded(line: str) -> Iterator[str]:
-    """A long line in pieces, none of which cuts a letter in two."""
-    piece = ""
-    for sign in line:
-        if len((piece + sign).encode()) > _LONGEST:
-            yield piece
-            piece = " "
-        piece += sign
-    yield piece
+    event = Event()
+    event.add("uid", f"{case}-{name}@pbj-rules")
+    event.add("dtstamp", revision.time.astimezone(UTC))
+    event.add("sequence", revision.sequence)
+    event.add("dtstart", first)
+    event.add("dtend", last + timedelta(days=1))  # the day after the last
+    event.add("summary", title)
+    event.add("description", f"{schedule.kasus}: {words}")
+    event.add("transp", "TRANSPARENT")
+    return event

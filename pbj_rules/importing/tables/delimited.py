@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import csv
 import io
 import json
@@ -17,7 +16,7 @@ from pbj_rules.errors import Problem
 from pbj_rules.importing.tables.cells import Limits, Row, clean_text, trim_cells
 from pbj_rules.values.formatting import angka
 
-__all__ = ["detect_encoding", "read_rows"]
+__all__ = ["read_rows"]
 
 MAX_RECORD: Final = 4_000_000  # characters of one row, which bounds memory
 _SEPARATORS: Final = "\t;,|"
@@ -25,27 +24,11 @@ _SAMPLE_LINES: Final = 100
 _SEPARATOR_HINT: Final = re.compile(r'"?sep=([^\w"])"?[;,\t]*\s*', re.IGNORECASE)
 _OPENING_QUOTE: Final = re.compile(r' *"')
 _QUOTED: Final = re.compile(r'((?>(?:[^"]++|"")*))" *')
-# Bytes that are not UTF-8 are Windows-1252. Deciding byte by byte also reads files that mix the two.
-_WINDOWS: Final = {0xDC00 + byte: bytes([byte]).decode("cp1252", "replace") for byte in range(0x80, 0x100)}
-
-
-def detect_encoding(head: bytes) -> str | None:
-    """The encoding of a file that starts with these bytes; None if it is not text."""
-    if head.startswith((codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE)):
-        return "utf-32"
-    if head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return "utf-16"
-    even, odd = head[::2].count(0), head[1::2].count(0)
-    if abs(even - odd) > len(head) / 3:
-        return "utf-16-le" if odd > even else "utf-16-be"
-    controls = len(re.findall(rb"[\x00-\x08\x0e-\x19]", head.rstrip(b"\0") or head))
-    return None if controls > 1 + len(head) / 50 else "utf-8"
 
 
 def read_rows(open_file: Callable[[], BinaryIO], encoding: str, limits: Limits, separator: str = "") -> Iterator[Row]:
     """The rows of delimited text; the separator is detected unless it is given."""
-    errors = "surrogateescape" if encoding == "utf-8" else "replace"
-    with io.TextIOWrapper(open_file(), encoding, errors) as stream:
+    with io.TextIOWrapper(open_file(), encoding, "replace") as stream:
         lines = _read_lines(stream)
         head = _take_sample(lines)
         if head and (hint := _SEPARATOR_HINT.fullmatch(head[0])):
@@ -66,7 +49,7 @@ def _read_lines(stream: TextIO) -> Iterator[str]:
             yield line
         else:
             line = line.rstrip("\x1a\0")  # old programs end or pad a file with these
-            yield line if line.isascii() else line.lstrip("\ufeff").translate(_WINDOWS)
+            yield line.lstrip("\ufeff")
 
 
 def _take_sample(lines: Iterator[str]) -> list[str]:

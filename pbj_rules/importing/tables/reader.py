@@ -167,8 +167,8 @@ def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]
     The other sheets and the unused columns are recorded in ``account``.
     """
     layout = evolve(layout, find_field=partial(find_qualified_field, layout.find_field))
-    if source.note:
-        account.note(source.note)
+    for note in filter(None, source.notes):
+        account.note(note)
     found = list(_find_headers(source, layout, account))
     best = max(found, key=lambda one: (not _missing(one, layout), len(one.header.places)), default=None)
     if best is None or not (best.header.places or layout.interactive or layout.required):

@@ -16,6 +16,7 @@ from attrs import Factory, evolve, frozen
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.importing.tables import calamine, delimited
 from pbj_rules.importing.tables.cells import Limits, Merge, Row, Sheet
+from pbj_rules.importing.tables.decoding import describe_encoding, find_encoding
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
@@ -27,6 +28,7 @@ SUFFIXES: Final = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods", ".h
 _DEFAULT_LIMITS: Final = Limits()
 _MAX_BLANK_ROWS: Final = 1 << 20  # a whole Excel sheet
 _HTML: Final = re.compile(r"(?is)\s*(?=<[!?a-z])(?!.*<(?:\w+:)?workbook\b).*<(?:html|table|style|!doctype html)\b")
+_CONTROL: Final = re.compile(r"[\x00-\x08\x0e-\x19]")
 _UNSUPPORTED: Final = {
     rb"%PDF-": "berkas PDF",
     rb"(?i)(?:\xef\xbb\xbf)?\s*<(?:!doctype|\?xml)": "XML",
@@ -42,7 +44,7 @@ class Source:
     kind: Kind
     sheets: tuple[Sheet, ...]
     choice: Choice = Factory(Choice)
-    note: str = ""  # what its format does not show
+    notes: tuple[str, ...] = ()  # what its format does not show
 
 
 def open_source(
@@ -70,9 +72,17 @@ def open_source(
             with open_file() as file, ZipFile(file) as archive:
                 limits.check_unpacked(sum(member.file_size for member in archive.infolist()))
                 kind = "ods" if "content.xml" in archive.namelist() else "xlsx"
-        sheets, note = _read_sheets(open_file, kind, head, limits, separator)
-    on_blank = on_blank if kind == "text" else None  # a workbook does not store its empty rows
-    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits, on_blank) for sheet in sheets), note=note)
+        if isinstance(content, str):
+            source = Source(
+                name, kind, (Sheet("", partial(delimited.read_rows, open_file, "utf_8", limits, separator)),)
+            )
+        elif kind == "text":
+            source = _open_text(name, open_file, head, limits, separator)
+        else:
+            source = _open_workbook(name, open_file, kind, limits)
+    on_blank = on_blank if source.kind == "text" else None  # a workbook does not store its empty rows
+    sheets = tuple(_guard_sheet(sheet, name, source.kind, limits, on_blank) for sheet in source.sheets)
+    return evolve(source, sheets=sheets)
 
 
 def open_parquet(path: Path, limits: Limits, on_blank: OnBlank | None = None) -> Sheet:
@@ -93,34 +103,43 @@ def _detect_kind(head: bytes) -> Kind:
         return "xlsx"
     if head.startswith(b"\xd0\xcf\x11\xe0"):
         return "xls"
-    if _HTML.match(head.decode(delimited.detect_encoding(head) or "ascii", "ignore").lstrip("\ufeff")):
-        return "html"
     return "parquet" if head.startswith(b"PAR1") else "text"
 
 
-def _read_sheets(
-    open_file: Callable[[], BinaryIO], kind: Kind, head: bytes, limits: Limits, separator: str
-) -> tuple[list[Sheet], str]:
-    if kind in ("xls", "ods"):
-        return calamine.read_sheets(open_file, kind, limits), calamine.describe_limits(kind)
+def _open_workbook(name: str, open_file: Callable[[], BinaryIO], kind: Kind, limits: Limits) -> Source:
     if kind == "xlsx":
         from pbj_rules.importing.tables import workbook
 
-        return workbook.read_sheets(open_file, limits), ""
+        return Source(name, kind, tuple(workbook.read_sheets(open_file, limits)))
     if kind == "parquet":
         from pbj_rules.importing.tables import parquet
 
-        return [Sheet("", partial(parquet.read_rows, open_file, limits))], ""
-    other = next((what for signature, what in _UNSUPPORTED.items() if re.match(signature, head)), "")
-    encoding = delimited.detect_encoding(head)
-    if kind == "html" and encoding:
+        return Source(name, kind, (Sheet("", partial(parquet.read_rows, open_file, limits)),))
+    sheets = calamine.read_sheets(open_file, kind, limits)
+    return Source(name, kind, tuple(sheets), notes=(calamine.describe_limits(kind),))
+
+
+def _open_text(name: str, open_file: Callable[[], BinaryIO], head: bytes, limits: Limits, separator: str) -> Source:
+    """Return delimited text or a web page. Raises InputError for any other content."""
+    with open_file() as file:
+        encoding = find_encoding(file)
+    start = head.decode(encoding or "ascii", "ignore").lstrip("\ufeff")
+    if encoding and _HTML.match(start):
         from pbj_rules.importing.tables import webpage
 
-        return [webpage.read_sheet(open_file, encoding, limits)], webpage.LIMITATIONS
-    if other or encoding is None:
-        message = f"tabel ini tidak dapat dibaca: isinya {other or 'bukan teks'}"
-        raise InputError.of(message, remedy="simpan tabelnya sebagai .xlsx atau .csv", kode="bukan-tabel")
-    return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))], ""
+        sheet = webpage.read_sheet(open_file, encoding, limits)
+        return Source(name, "html", (sheet,), notes=(webpage.LIMITATIONS, describe_encoding(encoding)))
+    other = next((what for signature, what in _UNSUPPORTED.items() if re.match(signature, head)), "")
+    if other or encoding is None or _is_binary(start):
+        message = f"tabel ini tidak dapat dibaca: isinya {other or 'bukan teks Unicode atau Windows-1252'}"
+        raise InputError.of(message, remedy="simpan tabelnya sebagai .xlsx atau “CSV UTF-8”", kode="bukan-tabel")
+    sheet = Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))
+    return Source(name, "text", (sheet,), notes=(describe_encoding(encoding),))
+
+
+def _is_binary(start: str) -> bool:
+    """Return whether decoded bytes are no text. Old programs pad a text with zeros."""
+    return len(_CONTROL.findall(start.rstrip("\0") or start)) > 1 + len(start) / 50
 
 
 def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits, on_blank: OnBlank | None) -> Sheet:

@@ -25,10 +25,7 @@ def read_sheet(open_file: Callable[[], BinaryIO], encoding: str, limits: Limits)
     with open_file() as file:
         content = file.read(_MAX_BYTES + 1)
     Limits(unpacked=_MAX_BYTES).check_unpacked(len(content))
-    try:
-        text = content.decode(encoding)
-    except UnicodeDecodeError:
-        text = content.decode("cp1252" if encoding == "utf-8" else encoding, "replace")
+    text = content.decode(encoding, "replace")
     parser = etree.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True, no_network=True)
     root = etree.fromstring(text.lstrip("\ufeff").encode(), parser)
     is_cut_short = any(error.level_name == "FATAL" for error in parser.error_log)

@@ -61,7 +61,6 @@ def download_backup(request: Request, who: Managing, folder: Annotated[Path, Dep
 
 
 async def _receive_backup(request: Request, _: Managing) -> AsyncIterator[UploadFile | None]:
-    request.state.is_raw_body = True  # no text of this form is kept, and checking it would hold the file in memory
     try:
         form = await request.form(max_files=1, max_fields=10)
     except OSError as error:
