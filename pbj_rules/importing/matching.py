@@ -12,6 +12,7 @@ from pbj_rules.importing.incoming import Fault, Record
 from pbj_rules.importing.tables.account import RowKey
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.values.npwp import canonical_npwp
+from pbj_rules.values.text import fold_text
 
 __all__ = ["Arrival", "Identity", "Row", "identify_bidder", "identify_package", "match_rows", "read_update"]
 
@@ -143,7 +144,7 @@ def read_update(stored: Row, row: Row) -> dict[str, Any]:
     that says just `Tender` must not replace `Tender pascakualifikasi satu file`.
     """
     values = dict(values_at_places(row))
-    method_as_id = _fold_text(row.get("metode_pemilihan")).replace(" ", "-")
+    method_as_id = fold_text(row.get("metode_pemilihan") or "").replace(" ", "-")
     if method_as_id == stored.get("metode"):
         del values["metode_pemilihan"]
     return values
@@ -256,12 +257,7 @@ def _is_in_scope(scope: Sequence[str], other: Sequence[str]) -> bool:
 
 
 def _fold(row: Row, *keys: str) -> tuple[str, ...]:
-    return tuple(_fold_text(row.get(key)) for key in keys)
-
-
-def _fold_text(value: object) -> str:
-    """Return a value as a text in small letters and with single spaces."""
-    return " ".join(str(value or "").casefold().split())
+    return tuple(fold_text(row.get(key) or "") for key in keys)
 
 
 def _refuse_closed(record: Record, state: str) -> Fault:

@@ -1,13 +1,16 @@
-"""Normalises the characters of a value before a grammar reads it."""
+"""Normalises and compares texts."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from difflib import SequenceMatcher
 from typing import Final
 from unicodedata import normalize
 
-__all__ = ["MAX_LENGTH", "normalize_text"]
+__all__ = ["MAX_LENGTH", "fold_text", "match_words", "normalize_text"]
 
 MAX_LENGTH: Final = 400  # the largest amount in figures and words fits
+_MOST_WORDS: Final = 3000  # comparing all of them costs their square
 _SIGNS: Final = {
     **dict.fromkeys(map(ord, "\u200b\u200c\u200d\u200e\u200f\u2060\ufeff\ufe0f\u00ad"), ""),
     **dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-"),
@@ -22,3 +25,15 @@ def normalize_text(text: str) -> str:
     if not text.isascii():
         text = normalize("NFKC", text.translate(_SIGNS))
     return " ".join(text.lower().split()).removeprefix("'")
+
+
+def fold_text(value: object) -> str:
+    """Return a value as a text in small letters and with single spaces."""
+    return " ".join(str(value).casefold().split())
+
+
+def match_words(old: Iterable[str], new: Iterable[str]) -> SequenceMatcher[str]:
+    """Return the comparison of two texts' words, whatever spaces follow each."""
+    old_words = [word.strip() for word in old]
+    new_words = [word.strip() for word in new]
+    return SequenceMatcher(None, old_words, new_words, autojunk=len(new_words) > _MOST_WORDS)

@@ -15,9 +15,9 @@ from pbj_rules.app.packages.repeats import Repeat, predict_repeats
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.engine.case.notices import Peringatan
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.reading import Reading

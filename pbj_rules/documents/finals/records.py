@@ -22,10 +22,11 @@ from pbj_rules.documents.papers.letters import (
     Package,
     read_running_number,
 )
-from pbj_rules.documents.papers.paper import Paper, Peringatan
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.notices import Peringatan
 from pbj_rules.errors import InputError, refuse_argument
 from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper

@@ -13,6 +13,7 @@ from pbj_rules.engine.result import REPEATED_ROW
 from pbj_rules.values.formatting import keep_digits, tanggal_panjang
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.npwp import parse_npwp
+from pbj_rules.values.text import fold_text
 
 __all__ = ["doubt_rows"]
 
@@ -111,7 +112,7 @@ def _find_shared_label(listed: DeclaredList, read: Callable[[str], Any], index: 
     if not printed or len(printed) != len(listed.rows):
         return ""
     label = printed[index].get(listed.label) or ""
-    if _fold_cell(label) != _fold_cell(printed[other].get(listed.label)):  # most rows, and a printed one is wide
+    if fold_text(label) != fold_text(printed[other].get(listed.label)):  # most rows, and a printed one is wide
         return ""
     return label if _fold_row(printed[index]) == _fold_row(printed[other]) else ""
 
@@ -120,12 +121,8 @@ def _fold_row(row: Row) -> Hashable:
     cells = set()
     for key, value in row.items():
         if value is not None and key not in _POSITIONS:
-            cells.add((key, _fold_cell(value)))
+            cells.add((key, fold_text(value)))
     return frozenset(cells)
-
-
-def _fold_cell(value: Any) -> str:
-    return " ".join(str(value).casefold().split())
 
 
 def _shorten(text: str) -> str:

@@ -15,10 +15,11 @@ from pbj_rules.documents.fields.blanks import OPEN, Blanks
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.papers.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package, SeriesSource
 from pbj_rules.documents.papers.numbering import has_running_number
-from pbj_rules.documents.papers.paper import Paper, Peringatan
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.notices import Peringatan
 from pbj_rules.errors import InputError, Problem
 
 if TYPE_CHECKING:

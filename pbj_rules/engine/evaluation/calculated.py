@@ -35,7 +35,7 @@ def list_calculation_places(decision: Keputusan, regulation: Regulation, case: C
 
 def list_following_days(decision: Keputusan, regulation: Regulation) -> dict[str, Calculation]:
     """Return the dates that a decision counts from a day of its own, by names such as ``hasil.batas``."""
-    declared = _find_declared(decision, regulation)
+    declared = regulation.find_decision_at(decision.baris, decision.id)
     if declared is None or declared.hari is None:
         return {}
     found = {f"fakta.{fact.id}": fact.calculation for fact in list_counted_from_day(declared.fakta, regulation.fakta)}
@@ -47,18 +47,9 @@ def list_following_days(decision: Keputusan, regulation: Regulation) -> dict[str
 
 def collect_result_kinds(decision: Keputusan, regulation: Regulation) -> dict[str, Kind]:
     """Return the kind of each of a decision's results."""
-    declared = _find_declared(decision, regulation)
+    declared = regulation.find_decision_at(decision.baris, decision.id)
     results = _collect_results(decision, declared) if declared else {}
     return {name: get_kind(result.tree) for name, result in results.items()}
-
-
-def _find_declared(decision: Keputusan, regulation: Regulation) -> Decision | None:
-    """Return None for a decision that other rules took."""
-    row = regulation.find_row(decision.baris)
-    for declared in row.keputusan if row else ():
-        if declared.id == decision.id:
-            return declared
-    return None
 
 
 def _collect_results(decision: Keputusan, declared: Decision) -> dict[str, Calculation]:
@@ -79,7 +70,7 @@ def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
 
 def _list_calculations(decision: Keputusan, regulation: Regulation) -> list[Calculation]:
     """Leave out a day that is only handed on."""
-    declared = _find_declared(decision, regulation)
+    declared = regulation.find_decision_at(decision.baris, decision.id)
     if declared is None:
         return []
     facts = list_derived(declared.fakta, regulation.fakta)

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Final, NamedTuple
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import DOUBTFUL_MATCH, Notice
+from pbj_rules.engine.case.notices import DOUBTFUL_MATCH, Peringatan
 from pbj_rules.engine.evaluation.assembling import describe_decision, list_decision_warnings
 from pbj_rules.engine.evaluation.bypassing import GivenWay, count_visits
 from pbj_rules.engine.evaluation.decision_days import list_screening_notices, view_screening
@@ -46,7 +46,7 @@ class LoneDecision(NamedTuple):
 
     taken: Keputusan | None
     missing: list[Symbol]
-    notices: list[Notice]
+    notices: list[Peringatan]
     decided: list[tuple[Keputusan, int]]
     problems: list[Problem]
     memory: Memory
@@ -90,7 +90,7 @@ def take_decision(
     memory = memory_of(case, regulation)
     outcomes: dict[str, str] = {}
     decided: list[tuple[Keputusan, int]] = []
-    notices: list[Notice] = []
+    notices: list[Peringatan] = []
     missing: list[Symbol] = []
     problems: list[Problem] = []
     reasons: dict[str, str] = {}
@@ -121,7 +121,7 @@ def take_decision(
                 problems += list_further_matches(screened)
             warnings += list_unscreened(screened)
         for text in warnings:
-            notices.append(Notice("", text))
+            notices.append(Peringatan("", text))
     return LoneDecision(taken, missing, notices, decided, problems, memory, reasons)
 
 

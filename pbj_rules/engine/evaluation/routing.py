@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import Notice
+from pbj_rules.engine.case.notices import Peringatan
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.tree import symbols_of
@@ -44,7 +44,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
         return ruling
     dated = f" yang berlaku pada {case.tanggal.isoformat()}" if is_beneath else ""
     warning = f"{why}; yang dijalankan SOP `{sop}` menurut hukum nasional{dated}, `{law.nama}`"
-    return Ruling(law, (*ruling.notices, Notice("", warning)), ruling.menunggu if sop == case.sop else None, sop)
+    return Ruling(law, (*ruling.notices, Peringatan("", warning)), ruling.menunggu if sop == case.sop else None, sop)
 
 
 def find_diversion(case: Case, sop: str, regulation: Regulation) -> Referral | None:

@@ -16,7 +16,6 @@ from pbj_rules.engine.evaluation.lacking import Lacking, explain_calculation
 from pbj_rules.engine.evaluation.negatives import is_negative
 from pbj_rules.engine.evaluation.premises import add_inputs, compile_reasons, has_one_way
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
-from pbj_rules.engine.evaluation.stretches import Stretch
 from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
 from pbj_rules.engine.language.python import Collections, Values, compile_condition
 from pbj_rules.engine.language.tree import And, Condition, Source, Symbol, symbols_of
@@ -53,9 +52,8 @@ Compiler: TypeAlias = "Callable[[Agenda], Matcher]"
 class Outcome(NamedTuple):
     """What fires at a stage, and how the token stands then, but for the visit of a row that it arrives at.
 
-    ``stage``: empty where it does not move; ``missing`` is then what it waits for. ``stretch``: that which begins
-    there, if any. ``branch``: that which holds, if any; ``decided``: its value, by name. ``reasons``: why a missing
-    fact cannot be calculated.
+    ``stage``: empty where it does not move; ``missing`` is then what it waits for. ``branch``: that which holds,
+    if any; ``decided``: its value, by name. ``reasons``: why a missing fact cannot be calculated.
     """
 
     leg: Leg
@@ -65,7 +63,6 @@ class Outcome(NamedTuple):
     status: str = ""
     caller: tuple[str, int] = ("", 0)
     following: str = ""
-    stretch: Stretch | None = None
     branch: Branch | None = None
     decided: Mapping[str, str] = {}
     reasons: Mapping[str, str] = {}
@@ -111,10 +108,8 @@ class Step:
     answers, if another decision reads one of them too.
     """
 
-    def __init__(
-        self, program: Program, stage: str, stretches: Mapping[tuple[str, str], Stretch], compile_agenda: Compiler
-    ) -> None:
-        self._program, self._stretches, self._compile_agenda = program, stretches, compile_agenda
+    def __init__(self, program: Program, stage: str, compile_agenda: Compiler) -> None:
+        self._program, self._compile_agenda = program, compile_agenda
         self._rules = program.rules_at.get(stage, ())
         self._plans: dict[tuple[str, ...] | None, _Plan] = {}  # by the names that have values; None: all
         self.decision = program.decision_at.get(stage)
@@ -184,8 +179,8 @@ class Step:
             visit, caller = caller[1], ("", 0)
         elif moving.calls:
             caller = (rule.caller, visit)
-        stretch, status = self._stretches.get((target, moving.following)), rule.status or status
-        return Outcome(leg, (), target, visit, status, caller, moving.following, stretch, rule.branch, moving.decided)
+        status = rule.status or status
+        return Outcome(leg, (), target, visit, status, caller, moving.following, rule.branch, moving.decided)
 
     def _match_calculating(
         self, values: Values, collections: Collections, caller: str, status: str

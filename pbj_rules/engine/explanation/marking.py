@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from difflib import SequenceMatcher
 from typing import Final
+
+from pbj_rules.values.text import match_words
 
 __all__ = ["marked"]
 
@@ -27,7 +28,7 @@ def marked(text: str, other: str) -> Iterator[tuple[str, str]]:
 
 def _marked(text: str, other: str) -> Iterator[tuple[str, str]]:
     words, others = (re.findall(r"\s+|\S+\s*", one) for one in (text, other))
-    matcher = SequenceMatcher(None, [word.strip() for word in words], [word.strip() for word in others], autojunk=False)
+    matcher = match_words(words, others)
     if matcher.ratio() < _ALIKE:
         yield text, ""
         return

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Final
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import LAW, Notice
+from pbj_rules.engine.case.notices import LAW, Peringatan
 from pbj_rules.engine.regulation.citations import Override
 from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.engine.regulation.model import Regulation
@@ -33,7 +33,7 @@ class Ruling:
     """
 
     regulation: Regulation
-    notices: tuple[Notice, ...]
+    notices: tuple[Peringatan, ...]
     menunggu: Fact | None = None
     sop: str = ""
 
@@ -52,17 +52,17 @@ def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Reg
     base = regulations[names.base] if names else default
     warnings = list_lapses(base, case.tanggal)
     if names and case.sop in default.sop and default.id not in in_force(regulations, date.max):
-        warnings.append(Notice("aturan-kantor-tak-dipakai", describe_discarded(default), LAW))
+        warnings.append(Peringatan("aturan-kantor-tak-dipakai", describe_discarded(default), tempat=(LAW,)))
     if not names.layers:
         text = f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan"
-        warnings.append(Notice("hukum-tak-berlaku", text, LAW))
+        warnings.append(Peringatan("hukum-tak-berlaku", text, tempat=(LAW,)))
     for law in (regulations[name] for name in names.layers):  # each is built when it is its turn
         kept = [_kept_from(law, day, point) for point, day in _dates(law, case) if day and day < law.berlaku_sejak]
         if not kept:
             awaited = (point.peralihan for point, day in _dates(law, case) if day is None)
             asked = (law.fakta[one.fakta] for one in awaited if one is not None and case.sop in one.sop)
             return Ruling(law, tuple(warnings), next(asked, None))
-        warnings += [Notice("", text) for text in kept]
+        warnings += [Peringatan("", text) for text in kept]
     return Ruling(base, tuple(warnings))
 
 
@@ -83,12 +83,12 @@ def describe_open_transition(fact: Fact, law: Regulation) -> str:
     )
 
 
-def list_lapses(regulation: Regulation, day: date) -> list[Notice]:
+def list_lapses(regulation: Regulation, day: date) -> list[Peringatan]:
     """Return the warnings of `out_of_force` as notices."""
-    return [Notice("hukum-tak-berlaku", text, LAW) for text in out_of_force(regulation, day)]
+    return [Peringatan("hukum-tak-berlaku", text, tempat=(LAW,)) for text in out_of_force(regulation, day)]
 
 
-def warn_old_law(regulations: Mapping[str, Regulation], day: date) -> tuple[Notice, ...]:
+def warn_old_law(regulations: Mapping[str, Regulation], day: date) -> tuple[Peringatan, ...]:
     """Return a note for a day more than a year after the newest national law that is encoded."""
     laws = regulations.laws if isinstance(regulations, Library) else ()
     if len(laws) < 2:
@@ -100,7 +100,7 @@ def warn_old_law(regulations: Mapping[str, Regulation], day: date) -> tuple[Noti
         f"hukum nasional terbaru yang dimuat, `{newest}`, berlaku sejak {since}, lebih dari setahun sebelum kasus ini; "
         "yang terbit sesudahnya tidak diterapkan. Periksa apakah ada, dan perbarui pbj-rules"
     )
-    return (Notice("hukum-mungkin-berubah", text, LAW),)
+    return (Peringatan("hukum-mungkin-berubah", text, tempat=(LAW,)),)
 
 
 def out_of_force(regulation: Regulation, day: date) -> Iterator[str]:

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any, Final
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import BLACKLIST, CHANGED_LIST, DOUBTFUL_MATCH, STALE_LIST, UNREAD_ROWS, Notice
+from pbj_rules.engine.case.notices import BLACKLIST, CHANGED_LIST, DOUBTFUL_MATCH, STALE_LIST, UNREAD_ROWS, Peringatan
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant, screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
@@ -39,18 +39,20 @@ def describe_source(source: Mapping[str, Any], day: date) -> str | None:
     return f"{dated}, sudah berumur {angka(age)} hari" if age else dated
 
 
-def list_gaps(source: Mapping[str, Any], day: date) -> Iterator[Notice]:
+def list_gaps(source: Mapping[str, Any], day: date) -> Iterator[Peringatan]:
     """Yield why a list may lack a sanction of that day."""
     if source.get("jumlah") == 0:
-        yield Notice("daftar-hitam-kosong", "daftar hitam kosong: tidak ada entri yang dibandingkan", BLACKLIST)
+        yield Peringatan(
+            "daftar-hitam-kosong", "daftar hitam kosong: tidak ada entri yang dibandingkan", tempat=(BLACKLIST,)
+        )
     if _stale_days(source, day):
         text = f"daftar hitam usang ({describe_source(source, day)}): sanksi sesudahnya tidak terperiksa"
-        yield Notice(STALE_LIST, text, BLACKLIST)
+        yield Peringatan(STALE_LIST, text, tempat=(BLACKLIST,))
     if source.get("tak_terbaca"):
         text = f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
-        yield Notice(UNREAD_ROWS, text, BLACKLIST)
+        yield Peringatan(UNREAD_ROWS, text, tempat=(BLACKLIST,))
     for change in source.get("perubahan", ()):
-        yield Notice(CHANGED_LIST, change, BLACKLIST)
+        yield Peringatan(CHANGED_LIST, change, tempat=(BLACKLIST,))
 
 
 def list_warnings(source: Mapping[str, Any], day: date) -> list[str]:
@@ -58,15 +60,15 @@ def list_warnings(source: Mapping[str, Any], day: date) -> list[str]:
     return [notice.pesan for notice in list_gaps(source, day)]
 
 
-def list_mismatch_notices(case: Case, first_day: date, last_day: date) -> Iterator[Notice]:
+def list_mismatch_notices(case: Case, first_day: date, last_day: date) -> Iterator[Peringatan]:
     """Yield where a firm's number has decided against its name, for the sanctions between two days."""
     for match, mismatch in list_mismatches(case, first_day, last_day):
         firm = f"{match.firm.get('nama')} (NPWP {match.firm.get('npwp')})"
         text = f"{firm} {mismatch}: {match.description}. Pastikan nama dan NPWP-nya"
-        yield Notice("daftar-hitam-berbeda", text, BLACKLIST)
+        yield Peringatan("daftar-hitam-berbeda", text, tempat=(BLACKLIST,))
 
 
-def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: bool = True) -> Iterator[Notice]:
+def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: bool = True) -> Iterator[Peringatan]:
     """Yield what the list leaves open about the applicant.
 
     Args:
@@ -79,7 +81,7 @@ def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: b
     if not case.daftar_hitam and "jumlah" not in case.sumber_daftar_hitam:
         yield from list_gaps({"jumlah": 0}, case.tanggal)
     for text in _describe_matches(case, answers, is_asked):
-        yield Notice(DOUBTFUL_MATCH, text, BLACKLIST)
+        yield Peringatan(DOUBTFUL_MATCH, text, tempat=(BLACKLIST,))
 
 
 def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> list[str]:

@@ -6,10 +6,9 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Final
 
-from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered
-from pbj_rules.engine.case.notices import LAW
+from pbj_rules.engine.case.notices import LAW, Peringatan
 from pbj_rules.engine.result import Perbedaan
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.case_view import CaseView

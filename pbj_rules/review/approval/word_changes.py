@@ -8,8 +8,8 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from pbj_rules.documents.templates.body_words import squeeze
+from pbj_rules.values.text import match_words
 
-_MOST_WORDS = 3000  # in one passage; comparing them costs their square
 _CONTEXT = 6  # the unchanged words that a quotation keeps on each side of a change
 
 
@@ -55,9 +55,7 @@ def _split(text: str) -> list[str]:
 
 
 def _mark_words(old: Sequence[str], new: Sequence[str]) -> Iterator[Stretch]:
-    is_long = len(new) > _MOST_WORDS
-    matcher = SequenceMatcher(None, [*map(str.strip, old)], [*map(str.strip, new)], autojunk=is_long)
-    for kind, start, end, new_start, new_end in matcher.get_opcodes():
+    for kind, start, end, new_start, new_end in match_words(old, new).get_opcodes():
         if kind != "equal" and end > start:
             yield Stretch("dihapus", "".join(old[start:end]))
         if new_end > new_start:

@@ -42,7 +42,7 @@ def list_codes():
     about_papers = [file for file in files if "importing" not in file.parts]  # an import has doubts of its own
     source = "\n".join(file.read_text(encoding="utf-8") for file in about_papers)
     codes = set()
-    for written in re.findall(r"""\b(?:Peringatan|Notice|Doubt)\(\s*("[a-z.-]+"|[A-Z_]+\b)""", source):
+    for written in re.findall(r"""\b(?:Peringatan|Doubt)\(\s*("[a-z.-]+"|[A-Z_]+\b)""", source):
         named = re.findall(rf'^{written}: Final = "([a-z.-]+)"', source, re.MULTILINE)
         codes.update([written.strip('"')] if written.startswith('"') else named)
     return codes

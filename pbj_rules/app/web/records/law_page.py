@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 from typing import Any, Literal
 from urllib.parse import urlencode
@@ -9,11 +10,13 @@ from urllib.parse import urlencode
 from fastapi import Request, Response
 from fastapi.responses import RedirectResponse
 
+from pbj_rules.app.desk import StaleError
 from pbj_rules.app.packages import places
 from pbj_rules.app.records.wording_changes import list_stored_rewordings
 from pbj_rules.app.web.access import desk_of
-from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.laws import name_law
+from pbj_rules.errors import Refusal
 
 
 def list_chosen(request: Request) -> list[str]:
@@ -26,6 +29,20 @@ def lead_to_review(request: Request, number: int, anchor: str = "") -> Response:
     only = ",".join(list_chosen(request))
     query = only and "?" + urlencode({"hanya": only})
     return RedirectResponse(f"/paket/{number}/tinjauan{query}#{anchor}".removesuffix("#"), 303)
+
+
+def submit_change(
+    request: Request, number: int, part: Literal["hukum", "aturan"], reason: str, change: Callable[[], object]
+) -> Response:
+    """Change a package's law or rules. Return the way to the package, or the page with the refusal."""
+    try:
+        with Refusal() as refusal:
+            change()
+            return RedirectResponse(f"/paket/{number}", 303)
+    except StaleError:
+        message = "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya."
+        return render_law_page(request, number, part, 412, tolakan=message, alasan=reason)
+    return render_law_page(request, number, part, 422, tolakan=describe_problem(refusal.problems[0]), alasan=reason)
 
 
 def render_law_page(

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Form, Request, Response
-from fastapi.responses import JSONResponse, RedirectResponse
+from fastapi.responses import JSONResponse
 
-from pbj_rules.app.desk import StaleError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
-from pbj_rules.app.web.records.law_page import render_law_page
-from pbj_rules.app.web.rendering import describe_problem
+from pbj_rules.app.web.records.law_page import render_law_page, submit_change
 from pbj_rules.app.web.workflow.pinning import IMPACT
 from pbj_rules.engine.regulation.in_force import IN_FORCE
-from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
 
 __all__ = ["ROUTES"]
@@ -51,11 +49,5 @@ def show_law(request: Request, _: Asking, number: int) -> Response:
 def submit_law(
     request: Request, who: Asking, number: int, regulasi: Typed, revisi: Annotated[int, Form()], alasan: Typed = ""
 ) -> Response:
-    try:
-        with Refusal() as refusal:
-            desk_of(request).laws.change(number, who.name, regulasi, alasan, revisi)
-            return RedirectResponse(f"/paket/{number}", 303)
-    except StaleError:
-        message = "Paket baru saja berubah. Periksa lagi akibatnya."
-        return render_law_page(request, number, "hukum", 412, tolakan=message, alasan=alasan)
-    return render_law_page(request, number, "hukum", 422, tolakan=describe_problem(refusal.problems[0]), alasan=alasan)
+    change = partial(desk_of(request).laws.change, number, who.name, regulasi, alasan, revisi)
+    return submit_change(request, number, "hukum", alasan, change)

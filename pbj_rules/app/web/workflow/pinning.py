@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Form, Request, Response
-from fastapi.responses import JSONResponse, RedirectResponse
+from fastapi.responses import JSONResponse
 
-from pbj_rules.app.desk import StaleError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
-from pbj_rules.app.web.records.law_page import render_law_page
-from pbj_rules.app.web.rendering import describe_problem
+from pbj_rules.app.web.records.law_page import render_law_page, submit_change
 from pbj_rules.app.web.schema_parts import (
     refer_to,
 )
-from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
 
 __all__ = ["IMPACT", "ROUTES"]
@@ -62,11 +60,5 @@ def confirm_move(
     alasan: Annotated[str, Form()] = "",
 ) -> Response:
     """Move the package, unless it or the rules changed after the preview."""
-    try:
-        with Refusal() as refusal:
-            desk_of(request).move_rules(number, who.name, alasan, revisi, to=ke)
-            return RedirectResponse(f"/paket/{number}", 303)
-    except StaleError:
-        message = "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya."
-        return render_law_page(request, number, "aturan", 412, tolakan=message, alasan=alasan)
-    return render_law_page(request, number, "aturan", 422, tolakan=describe_problem(refusal.problems[0]), alasan=alasan)
+    change = partial(desk_of(request).move_rules, number, who.name, alasan, revisi, to=ke)
+    return submit_change(request, number, "aturan", alasan, change)

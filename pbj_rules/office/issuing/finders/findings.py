@@ -10,8 +10,8 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.levels import Level
-from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.engine.case.notices import Peringatan
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.engine.sanctions.revocations import cites_decree

@@ -9,9 +9,8 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.kept_papers import CASE_CHANGED, REVERSED
-from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE, CHANGED_LIST, STALE_LIST, UNREAD_ROWS
+from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE, CHANGED_LIST, STALE_LIST, UNREAD_ROWS, Peringatan
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.inputs.paper_keys import find_paper
