@@ -2,24 +2,34 @@
 
 from __future__ import annotations
 
+from math import inf
 from typing import BinaryIO, Final
 
-from charset_normalizer import from_bytes
+from charset_normalizer import CharsetMatch, from_bytes
 
 __all__ = ["describe_encoding", "find_encoding"]
 
 # Left to choose among all encodings, the library reads the "½" of a Windows file as "Į".
-_ENCODINGS: Final = ["utf_8", "utf_16", "utf_32", "utf_16_le", "utf_16_be", "cp1252"]
+_NARROW: Final = ["utf_8", "cp1252"]
+_WIDE: Final = ["utf_16", "utf_32", "utf_16_le", "utf_16_be"]  # a table in these has zero bytes
 _BLOCK: Final = 1 << 24  # bytes; a batch's file may not fit in memory
 
 
 def find_encoding(file: BinaryIO) -> str | None:
     """Return the encoding of a file, or None if it is no text in any that tables are saved in."""
     while block := _read_block(file):
-        if not block.isascii() or b"\0" in block:  # plain ASCII tells nothing
-            match = from_bytes(block, cp_isolation=_ENCODINGS, threshold=1.0, preemptive_behaviour=False).best()
-            return None if match is None else match.encoding
+        has_zeros = b"\0" in block
+        if has_zeros or not block.isascii():  # plain ASCII tells nothing
+            encodings = _NARROW + _WIDE if has_zeros else _NARROW
+            matches = from_bytes(block, cp_isolation=encodings, threshold=inf, preemptive_behaviour=False)
+            return min(matches, key=_count_odd_letters).encoding if matches else None
     return "utf_8"
+
+
+def _count_odd_letters(match: CharsetMatch) -> int:
+    """Return how many letters are not plain ASCII. The library ranks as for prose, and misreads short tables."""
+    text = str(match)
+    return len(text) - len(text.encode("ascii", "ignore")) + text.count("\0")
 
 
 def _read_block(file: BinaryIO) -> bytes:
