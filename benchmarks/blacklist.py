@@ -1,43 +1,43 @@
-"""A look-up in the blacklist must not slow down as the list grows."""
+"""The wait for the first answer from a large blacklist."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from random import Random
 from typing import Any, Final
 
-from benchmarks.measuring import Measurement, costs, here
-from pbj_rules.engine.sanctions.blacklist import Blacklist
+from benchmarks.measuring import Measurement, time_alone
+from pbj_rules import Office
 
+SIZES: Final = (1000, 10_000, 100_000)
 SYLLABLES: Final = [consonant + vowel for consonant in "bcdgjklmnprstw" for vowel in "aiueo"]
 
 
 def blacklist() -> Iterator[Measurement]:
     random = Random(0)
-    firms = [draw_firm(random) for _ in range(100_000)]
-    asked = [*firms[:500], *(draw_firm(random) for _ in range(4500))]  # a tenth is in both lists
+    firms = [draw_firm(random) for _ in range(max(SIZES))]
+    entries = [mask_entry(firm) for firm in firms]
+    unlisted = draw_firm(random)
+    open_and_ask(entries[:1], unlisted)  # loads the rules
     turns = {}
-    for size in (1000, 100_000):
-        listed = Blacklist.of(map(mask_entry, firms[:size]))
-        assert len(listed.about(asked)) >= 500  # this also builds the index, which is not measured
-        turns[f"among {size:,}"] = here(partial(listed.about, asked), len(asked))
+    for size in SIZES:
+        turns[f"{size:,} entries"] = partial(time_alone, partial(open_and_ask, entries[:size], unlisted))
     yield Measurement(
-        "A look-up in a masked blacklist",
+        "Opening a blacklist and asking once",
         turns,
-        [costs("among 100,000", "among 1,000", 2)],
-        note="A mask shows five digits, so about one entry in 100,000 fits any firm, and their names are compared.",
+        unit="ms",
+        rounds=3,
+        note="`Office.open(blacklist=…)` and its first `decide`, which validate and index the list. "
+        "Each process pays this once. Every NPWP is masked, as in the national list.",
     )
-    turns = {}
-    for size in (1000, 100_000):
-        entries = [mask_entry(firm) for firm in firms[:size]]
-        for entry in entries[: size // 100]:
-            del entry["npwp"]
-        listed = Blacklist.of(entries)
-        assert len(listed.about(asked)) >= 500
-        turns[f"among {size:,}"] = here(partial(listed.about, asked), len(asked))
-    yield Measurement("A look-up where 1% has no NPWP", turns, [costs("among 100,000", "among 1,000", 2)])
+
+
+def open_and_ask(entries: Sequence[Mapping[str, Any]], firm: Mapping[str, str]) -> None:
+    office = Office.open(blacklist=entries)
+    decision = office.decide("daftar-hitam", {"tanggal": "2026-06-01", "penyedia": [firm]})
+    assert decision.nilai == "tidak-masuk", f"{firm['nama']} is taken for a listed firm"
 
 
 def draw_firm(random: Random) -> dict[str, str]:

@@ -35,8 +35,9 @@ DECISIONS: Final = {
     "blacklist": "daftar-hitam",
     "audit period": "masa-audit",
 }
+WHOLE_RECORD: Final = "the winner, from a whole record"
 LAWS: Final = {"the Perbup": "perbup-balangan-21-2020", "the law in force": "berlaku"}
-SHIPPED: Final = ("from a mapping", "already read", "already read, without reuse")
+SHIPPED: Final = ("from a mapping", "already read")
 FIRM: Final = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
 OTHER_FIRM: Final = {"nama": "CV Contoh Paringin", "npwp": "00.444.555.6-735.000"}
 PERIOD: Final = {"mulai": "2026-06-01", "selesai": "2027-05-31"}
@@ -72,10 +73,11 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
     for title, law in LAWS.items():
         yield Measurement(
             f"A reused `Office.decide` under {title}",
-            prepare_turns(workers, list(DECISIONS), "office", law),
-            list_targets(list(DECISIONS)),
+            prepare_turns(workers, [*DECISIONS, WHOLE_RECORD], "office", law),
+            list_targets([*DECISIONS, WHOLE_RECORD]),
             rounds=ROUNDS,
-            note=f"The same calls, with `regulasi: {law}` and only the values that the decision needs.",
+            note=f"The same calls, with `regulasi: {law}` and only the values that the decision needs. "
+            "A whole record also has the package's name, code, estimate, unit, funding, year and place.",
         )
     samples = checkouts[IN_RELEASE] / "samples"
     yield Measurement(
@@ -84,7 +86,7 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
         list_targets(SHIPPED),
         rounds=13,
         note=f"The mean of `Engine.evaluate` over all samples of {RELEASE}, with the default evaluator. "
-        "Each round has the same cases, so the last row turns off the evaluator's reuse of steps that it has seen.",
+        "Each round has the same cases, so the evaluator reuses the steps that it has seen.",
     )
     for worker in workers.values():
         worker.program.communicate()
@@ -189,6 +191,21 @@ def make_values(decision: str, number: int) -> Values:
     return values
 
 
+def complete_record(package: Values) -> Values:
+    """Return a package as a host keeps it, with values that the decision does not read."""
+    budget = package["pagu"]
+    return {
+        **package,
+        "nama": f"Pengadaan Alat Kesehatan {budget % 100_000}",
+        "kode_rup": str(25_100_000 + budget % 100_000),
+        "hps": budget - 1_000_000,
+        "perangkat_daerah": "Dinas Kesehatan",
+        "sumber_dana": "APBD",
+        "tahun_anggaran": FIRST_DAY.year,
+        "lokasi": "Paringin",
+    }
+
+
 def time_calls(decide: Decide, decision: str, calls: Sequence[Values]) -> Timed:
     answers = []
 
@@ -206,8 +223,6 @@ class ReusedJobs:
 
     def __init__(self) -> None:
         self.engine = Engine.default()
-        self.forgetful_engine = Engine.default()
-        vars(self.forgetful_engine.evaluator)["reuse"] = False
         self.office = Office.open()
         self.numbers = count()
         self.samples: list[Values] = []
@@ -217,20 +232,20 @@ class ReusedJobs:
         return time_calls(self.engine.decide, decision, self._make_calls(decision))
 
     def time_office(self, law: str, name: str) -> Timed:
-        decision = DECISIONS[name]
+        decision = "penetap-pemenang" if name == WHOLE_RECORD else DECISIONS[name]
         calls = self._make_calls(decision)
         for values in calls:
             values["regulasi"] = law
+            if name == WHOLE_RECORD:
+                values["paket"] = complete_record(values["paket"])
         return time_calls(self.office.decide, decision, calls)
 
     def time_shipped(self, folder: str, name: str) -> Timed:
         if not self.samples:
             self.samples = load_samples(Path(folder))
         engine = self.engine
-        if name.endswith("without reuse"):
-            engine = self.forgetful_engine
         cases: Sequence[Any] = self.samples
-        if name.startswith("already read"):
+        if name == "already read":
             cases = [engine.read(sample) for sample in self.samples]
         results = []
 

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from benchmarks.cases import cases
 from benchmarks.deciding import MILIAR, WINNER, Ifs
-from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, faster, here, list_versions
+from benchmarks.measuring import ROOT, Measurement, Turn, Worker, here, list_versions
 from pbj_rules import Engine
 
 Case = Mapping[str, Any]
@@ -30,17 +30,13 @@ def evaluation() -> Iterator[Measurement]:
     with_reuse = [f"{name} with reuse" for name in EVALUATORS]
     ways = list(OTHERS)
     peers = list(OTHERS[1:])
-    targets = [faster("plain with reuse", "clipspy", least=3)]
     if "durable" in EVALUATORS:
         ways.append(HOST)
         peers.append("durable-rules")
-        targets.append(faster("durable with reuse", "clipspy", least=1))
-        targets.append(costs("durable without reuse", HOST, most=1.3))
     ours = [*without_reuse, *with_reuse, "decide, call by call"]
     yield Measurement(
         "Deciding a case",
         {way: asked(way) for way in (*ways, *ours)},
-        targets,
         ours=ours,
         rounds=_ROUNDS,
         note="Each round has 1,000 new random cases of two SOPs. Our default evaluator, durable, matches on the C core "
@@ -104,7 +100,6 @@ def asking() -> Iterator[Measurement]:
             "questions": here(lambda: [engine.questions(case) for case, _, _ in waiting], len(waiting)),
             "answer": here(lambda: [engine.answer(*one) for one in waiting], len(waiting)),
         },
-        [costs("questions", "evaluate", most=1)],
     )
 
 

@@ -10,6 +10,7 @@ import yaml
 from pbj_rules.runtime.resources import samples_directory
 
 TENDER: Final = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
+ROAD_WORKS: Final = samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml"
 CONTRACT: Final = samples_directory() / "pelaksanaan-kontrak" / "kontrak-sampai-pembayaran.yaml"
 
 CaseFile = dict[str, Any]

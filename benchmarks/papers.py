@@ -1,4 +1,4 @@
-"""Papers: one Word file filled in by us and by others, and all papers of a finished procurement."""
+"""Papers: one Word file filled in by us and by others, and all papers of a tender."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 from base64 import b64decode
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from io import BytesIO
@@ -19,15 +20,20 @@ from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.text.paragraph import Paragraph
 from docxtpl import DocxTemplate
+from jinja2 import Environment
 from mailmerge import MailMerge
 
-from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, here, list_versions
+from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, costs, here, list_versions, time_alone
+from benchmarks.packages import make_tender
 from pbj_rules import Office
-from pbj_rules.cli.init import write_office
 from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.documents.templates.jinja.letters import build_letter_environment
+from pbj_rules.documents.templates.jinja.operations import FILTERS
+from pbj_rules.documents.templates.jinja.sentences import SENTENCE_FILTERS
 
 LOGO: Final = ROOT / "docs" / "contoh" / "kabupaten-andai" / "logo.png"
-FINISHED: Final = ROOT / "samples" / "proses-utama" / "pengadaan-lengkap-konsultansi.yaml"
+OURS: Final = "pbj-rules, from the case"
+PLAIN: Final = "plain docxtpl"
 SENTENCES: Final = [f"kalimat_{number}" for number in range(30)]
 COLUMNS: Final = ("uraian", "volume", "harga")
 VALUES: Final = {name: f"Yang diisikan pada {name}" for name in SENTENCES}
@@ -60,35 +66,60 @@ def papers() -> Iterator[Measurement]:
             dict(ways(Path(folder))),
             note="A synthetic paper: 30 values, a picture and a table of 15 rows. "
             "The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
-            "a real package is the fairer comparison. Only pbj-rules seals the paper. "
+            "a real tender is the fairer comparison. Only pbj-rules seals the paper. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
             unit="ms",
         )
+    yield compare_tender()
+
+
+def compare_tender() -> Measurement:
+    """Compare a tender's papers, from its case, with docxtpl as its documentation shows it."""
     office = Office.open()
-    file = office.engine.read(FINISHED).to_dict()
-    names = count(1)  # a package of its own each time: what was made of one is remembered
+    prepared = office.prepare(make_tender(0))
+    drafts = prepared.render()
+    jobs = []
+    copies: Counter[str] = Counter()
+    for draft in drafts:
+        copies[draft.id] += 1
+        opened = prepared.template(f"{draft.id}.{copies[draft.id]}")
+        jobs.append((opened.template_file.getvalue(), opened.context))
+    jinja = build_plain_environment()
 
-    def render(by: Office) -> int:
-        return len(by.render({**file, "kasus": f"paket {next(names)}"}))
+    def render_plainly() -> list[bytes]:
+        return [naive(BytesIO(content), values, jinja) for content, values in jobs]
 
-    with TemporaryDirectory() as folder:
-        write_office(Path(folder))
-        with Path(folder, "profil.yaml").open("a", encoding="utf-8") as profile:
-            profile.write("\nperender: docxtpl\n")
-        slow = Office.open(folder)
-        assert read_papers(slow, file) == read_papers(office, file), "docxtpl writes another package"
-        turns = {"all papers": here(partial(render, office)), "with docxtpl alone": here(partial(render, slow))}
-        note = (
-            "A shipped sample, from its case file to sealed Word files, with the computing of every value. "
-            "docxtpl alone is the same package with `perender: docxtpl` in the profile."
-        )
-        title = f"The {render(office)} papers of a complete package"
-        yield Measurement(title, turns, ours=["all papers"], unit="ms", note=note)
+    for draft, content in zip(drafts, render_plainly(), strict=True):
+        assert read_without_stops(content) == read_without_stops(draft.content), f"docxtpl writes another {draft.name}"
+    cases = map(make_tender, count(1))  # a case of its own each time: what was made of one is remembered
+
+    def time_ours() -> float:
+        return time_alone(partial(office.render, next(cases)))
+
+    return Measurement(
+        f"The {len(drafts)} papers of a tender",
+        {OURS: time_ours, PLAIN: partial(time_alone, render_plainly)},
+        [costs(OURS, PLAIN, most=0.5)],
+        ours=[OURS],
+        unit="ms",
+        note="pbj-rules starts from the case: it decides, computes every value, renders with docxtpl and seals. "
+        "Plain docxtpl is given the values, our filters and the templates with their blocks in place. "
+        f"It calls a new `DocxTemplate`, `render` and `save` for each paper. Version: {list_versions('docxtpl')}.",
+    )
 
 
-def read_papers(office: Office, case: Mapping[str, Any]) -> dict[str, list[str]]:
-    """Render a case, and return the words of each paper by its file name."""
-    return {paper.name: words(paper.content) for paper in office.render(case)}
+def build_plain_environment() -> Environment:
+    """Return Jinja's own environment, without a sandbox, and with the filters that the shipped templates need."""
+    letters = build_letter_environment(None)
+    jinja = Environment(autoescape=True, finalize=letters.finalize)
+    jinja.filters |= FILTERS | SENTENCE_FILTERS
+    jinja.tests |= letters.tests
+    return jinja
+
+
+def read_without_stops(content: bytes) -> list[str]:
+    """Plain docxtpl doubles the full stop after a value that ends with one."""
+    return [text.replace(".", "") for text in words(content)]
 
 
 def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
@@ -151,10 +182,10 @@ def words(content: bytes) -> list[str]:
     return [one.text for one in (*document.paragraphs, *cells)]
 
 
-def naive(file: Path, values: Mapping[str, Any]) -> bytes:
+def naive(file: Path | BytesIO, values: Mapping[str, Any], jinja: Environment | None = None) -> bytes:
     """docxtpl as its documentation shows it."""
     document, content = DocxTemplate(file), BytesIO()
-    document.render(dict(values))
+    document.render(dict(values), jinja)
     document.save(content)
     return content.getvalue()
 

@@ -70,17 +70,17 @@ HEADLINES: Final = (
         "example",
         "durable-rules and docxtpl alone",
     ),
-    Headline("Five Word files as a new process, after an amendment of the rules", "first_call", "new amendment"),
     Headline("A whole tender, scheduled and checked, with all its Word files", "waits", "tender"),
     Headline("Saving one field on the page", "waits", "save"),
     Headline("The answer to such a save while ten people type; median, wall-clock", "page", "median"),
     Headline("Opening the stage screen of a whole tender", "waits", "stage screen"),
+    Headline("The same for road works", "waits", "works' stage screen"),
+    Headline("Opening a blacklist of 100,000 entries, until its first answer", "blacklist", "100,000 entries"),
     Headline(
         "`pbj check` of an office with one rule file and one paper, after a rule edit",
         "authoring",
         "check after a rule edit",
     ),
-    Headline("The same after a template edit", "authoring", "check after a template edit"),
     Headline("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks"),
 )
 

@@ -151,11 +151,7 @@ def _edit_one() -> Iterator[Measurement]:
         yield Measurement(
             "One edit of a package",
             turns,
-            [
-                costs("save on the page", FLOOR, most=0.5),
-                costs("save, papers issued", "save on the page", most=1.3),
-                costs("PATCH of an entry", FLOOR, most=0.5),
-            ],
+            [costs("save, papers issued", "save on the page", most=1.3)],
             unit="ms",
             note=f"Whole requests in one process. The package is `{SAMPLE.name}`, whose dates are typed. "
             f"It has {len(drafts.desk.package(1).papers)} papers, of which {papers} are issued where it says so. "

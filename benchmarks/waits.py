@@ -19,9 +19,9 @@ from typing import Final, NamedTuple
 import yaml
 
 from benchmarks.measuring import Measurement, Turn, time_alone
-from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
+from benchmarks.packages import ROAD_WORKS, TENDER, CaseFile, make_items, make_tender
 from benchmarks.release import IN_RELEASE, compare_with_release, find_checkouts, start_worker
-from benchmarks.saving import FIELD, WHO, Editor
+from benchmarks.saving import CELL, FIELD, WHO, Editor
 from pbj_rules import Desk, Office, with_values
 from pbj_rules.cli.init import write_office
 
@@ -42,6 +42,7 @@ JOBS: Final = {
     "tender": Job("The sample tender", 41, "Checked, with all its drafts. Each round has another case."),
     "items": Job(f"A tender of {ITEMS} items", 31, "Checked, with all its drafts. Each round has another case."),
     "stage screen": Job("The stage screen", 11, "`GET /paket/1/tahap` after an edit, with no paper issued."),
+    "works' stage screen": Job("The stage screen of road works", 11, f"The same for `{ROAD_WORKS.name}`."),
     "correction": Job(
         "Issuing one correction",
         11,
@@ -84,10 +85,10 @@ def _draft(cases: Iterator[CaseFile]) -> Calls:
         yield partial(check_and_draft, case)
 
 
-def _open_stage(folder: Path) -> Calls:
-    editor = Editor(folder, TENDER)
+def _open_stage(folder: Path, sample: Path, edited: str) -> Calls:
+    editor = Editor(folder, sample)
     for text in editor.texts:
-        editor.desk.fill(1, WHO, {ANSWER: text})
+        editor.desk.fill(1, WHO, {edited: text})
         yield lambda: editor.client.get("/paket/1/tahap", headers={"Accept": "text/html"}).raise_for_status()
 
 
@@ -137,7 +138,8 @@ def _serve_jobs(home: Path) -> None:
     jobs = {
         "tender": _draft(map(make_tender, numbers)),
         "items": _draft(map(partial(make_items, ITEMS), numbers)),
-        "stage screen": _open_stage(home / "stage"),
+        "stage screen": _open_stage(home / "stage", TENDER, ANSWER),
+        "works' stage screen": _open_stage(home / "works", ROAD_WORKS, CELL),
         "correction": _correct(home / "correction"),
         "one book": _issue_from_one_book(home / "book"),
         "patch": _patch(home / "patch"),

@@ -30,7 +30,7 @@ CANDIDATES = {
     },
     "single_decision": {"one call of zen-engine", "one Engine.decide"},
     "fee": {"zen-engine", "bare durable-rules", "plain, from a mapping", "durable, from a mapping"},
-    "papers": {"pbj-rules", "docx-mailmerge2", "docxtpl", "with docxtpl alone"},
+    "papers": {"pbj-rules", "docx-mailmerge2", "docxtpl", "plain docxtpl"},
 }
 
 
