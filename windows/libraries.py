@@ -36,6 +36,8 @@ WINDOWS: Final = {
 }
 _PIP: Final = (sys.executable, "-m", "pip", "--disable-pip-version-check")
 _LICENCE: Final = re.compile(r"licen[cs]e|copying|notice", re.IGNORECASE)
+# Their licence file has the text of each part. Their bill also names parts that only other builds have.
+_WITH_ALL_TEXTS: Final = ("pillow",)
 
 
 def read_pins() -> dict[str, str]:
@@ -110,9 +112,11 @@ def unpack_wheel(wheel: Path, site: Path) -> Component:
         names = [name for name in archive.namelist() if not re.match(r"[^/]+\.data/(scripts|data|headers)/|.*/$", name)]
         archive.extractall(site, names)
     texts = tuple(site / name for name in names if _LICENCE.search(name.partition(".dist-info/")[2]))
-    for bill in (name for name in names if re.search(r"\.dist-info/sboms/.*\.json$", name)):
-        texts += tuple(list_embedded_texts(site / bill))
     metadata = read_metadata(wheel)
+    library = canonicalize_name(metadata["Name"])
+    if library not in _WITH_ALL_TEXTS:
+        for bill in (name for name in names if re.search(r"\.dist-info/sboms/.*\.json$", name)):
+            texts += tuple(list_embedded_texts(site / bill))
     classified = (one.rpartition(" :: ")[2] for one in metadata.get_all("Classifier", []) if one.startswith("License"))
     licence = str(metadata["License-Expression"] or metadata["License"] or ", ".join(classified))
-    return Component(canonicalize_name(metadata["Name"]), metadata["Version"], licence.partition("\n")[0], texts)
+    return Component(library, metadata["Version"], licence.partition("\n")[0], texts)

@@ -126,6 +126,15 @@ def test_a_large_installer_stops_the_build(tmp_path):
         packing.check_size(tmp_path / "pasang.exe")
 
 
+def test_pillow_brings_the_texts_of_its_own_parts(tmp_path):
+    wheel = write_wheel(tmp_path, "pillow", files=["pillow-1.0.dist-info/licenses/LICENSE"])
+    part = {"name": "libimagequant", "scope": "optional", "licenses": [{"license": {"id": "GPL-3.0-or-later"}}]}
+    with zipfile.ZipFile(wheel, "a") as archive:
+        archive.writestr("pillow-1.0.dist-info/sboms/pillow.cdx.json", json.dumps({"components": [part]}))
+    component = libraries.unpack_wheel(wheel, tmp_path / "site")
+    assert [text.name for text in component.texts] == ["LICENSE"]
+
+
 def test_what_is_compiled_into_a_wheel_gets_its_licence(tmp_path):
     def write_bill(licence):
         part = {"name": "bagian", "version": "1.0", "author": "Pembuat", "licenses": [{"expression": licence}]}
