@@ -17,7 +17,7 @@ $case = [
 ];
 $decisions = json_decode(post('/evaluasi', $case), true)['hasil']['keputusan'];
 foreach ($decisions as $decision) echo "{$decision['id']}: {$decision['nilai']}\n";
-if ($papers = $decisions[0]['naskah']) {  // an empty `hanya` would give all drafts
+if ($papers = $decisions[0]['naskah']) {  // an empty `hanya` is refused
     file_put_contents('naskah.zip', post('/evaluasi/naskah.zip?hanya=' . implode(',', $papers), $case));
     (new PharData('naskah.zip'))->extractTo('naskah', null, true);
 }
