@@ -12,7 +12,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -148,9 +148,9 @@ def find_sheet(pdf: Path, words: str) -> int:
     sys.exit(f"No page of {pdf.name} says {words!r}")
 
 
-def capture_paper(folder: Path, case: Path, paper: str, *options: str | Path) -> bytes:
+def capture_paper(folder: Path, case: Path, paper: str, *options: str | Path, pbj: Sequence[str] = PBJ) -> bytes:
     """Return the first page of one of a case's papers as a PNG."""
-    run_program(*PBJ, "run", case, "--only", paper, "--pdf", "--out", folder, *options)
+    run_program(*pbj, "run", case, "--only", paper, "--pdf", "--out", folder, *options)
     (pdf,) = folder.rglob("*.pdf")
     return capture_sheet(pdf)
 
@@ -235,7 +235,9 @@ def take_low_bid_letter(folder: Path) -> bytes:
     """Show a letter whose threshold and count were calculated by the office's rules."""
     office = shutil.copytree(EXAMPLE_OFFICE.with_name("kota-umpama"), folder / "kantor")
     case = office / "kasus" / "dua-rendah.yaml"
-    return capture_paper(folder, case, "surat-harga-rendah", "--kantor", office, "--final")
+    # With the real clock, since the letter is dated after the fixed day, and issuing would ask about that.
+    pbj = [sys.executable, "-P", "-c", "from pbj_rules.cli.main import main; raise SystemExit(main())"]
+    return capture_paper(folder, case, "surat-harga-rendah", "--kantor", office, "--final", pbj=pbj)
 
 
 def take_annex(folder: Path) -> bytes:
