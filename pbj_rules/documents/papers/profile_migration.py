@@ -19,7 +19,7 @@ from pbj_rules.inputs.shapes import Flag
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
-__all__ = ["REMOVED_KEYS", "add_units", "plan_unit_patterns", "read_profile_file", "stamp_profile"]
+__all__ = ["REMOVED_KEYS", "add_units", "insert_unit", "plan_unit_patterns", "read_profile_file", "stamp_profile"]
 
 _KIND: Final = "profil"
 _FOLLOWS_PATTERN: Final = "nomor_menurut_pola"
@@ -50,8 +50,13 @@ def plan_unit_patterns(profile: Profile) -> dict[str, str]:
     for paper in profile.templates.definitions.numbers.with_unit:
         pattern = profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
         if "{unit}" not in pattern and "{perangkat_daerah}" not in pattern:
-            patterns[paper] = _BEFORE_DATE.sub("/{perangkat_daerah}", pattern, count=1)
+            patterns[paper] = insert_unit(pattern)
     return patterns
+
+
+def insert_unit(pattern: str) -> str:
+    """Return a pattern with the unit where version 1 printed it."""
+    return _BEFORE_DATE.sub("/{perangkat_daerah}", pattern, count=1)
 
 
 def add_units(profile: Profile) -> Profile:

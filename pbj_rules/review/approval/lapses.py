@@ -18,6 +18,7 @@ from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile_migration import insert_unit
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.engine.case.model import Case
@@ -84,6 +85,7 @@ class ReviewedCase:
             intact: The file names of papers that are known to have the signed words.
         """
         inputs = [one for one in changes(signed, self.basis) if _is_real(one, confirmed)]
+        inputs = [change for change in inputs if not _is_migrated_pattern(change, signed)]
         found, unchecked = self._compare_decisions(signed, inputs), []
         before, now = key_papers(signed.get("naskah", ())), key_papers(self.basis["naskah"])
         papers = {one.paper.name: one for one in self.papers}
@@ -168,6 +170,14 @@ class ReviewedCase:
         if head in owners:
             return place.startswith(tuple(f"{head}.{owners[head]}{end}" for end in ".["))
         return all(name == paper.production.id or name not in self.profile.templates.fields.papers for name in rest)
+
+
+def _is_migrated_pattern(change: Change, signed: Basis) -> bool:
+    """Return whether a paper's pattern only names the unit that its numbers printed all along."""
+    if change.jenis != "profil" or not change.nama.startswith("nomor.pola_naskah."):
+        return False
+    earlier = change.dahulu or signed["profil"].get("nomor.pola")
+    return bool(earlier and change.kini and insert_unit(json.loads(earlier)) == json.loads(change.kini))
 
 
 def key_papers(names: Iterable[str]) -> dict[tuple[str, int], str]:
