@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 from pbj_rules.errors import InputError, OfficeError, reraise_outage
 from pbj_rules.office.layout import FOLDERS, STORE, Stamps, is_office, require_readable, stamps_of
 from pbj_rules.office.model import Office, anchor_store, get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import is_absent, require_folder, sort_paths
 
 _TOP_TYPES: Final = (".yaml", ".json", ".png")
@@ -119,15 +120,15 @@ class Offices(Mapping[str, Office]):
 
     def _load(self, name: str) -> Office:
         """Open an office, and read now what it would else read later, when its files may have changed."""
-        office = Office.open(self._home / name, register=self._register)
-        parts = get_parts(office)
         try:
+            office = Office.open(self._home / name, register=self._register)
+            parts = get_parts(office)
             _ = parts.profile, parts.snapshot, parts.engine
         except InputError as error:
             reraise_outage(error)
             if not self._recover:
                 raise
-            return Office(parts.pins.recover(error))
+            return Office(OfficeParts(self._home / name, None, self._register).pins.recover(error))
         return office
 
 

@@ -115,7 +115,7 @@ class PinnedOffice(OfficeParts):
             return Profile.from_file(self._profile_file, self.templates, default_profile())
 
     def validate_profile(self) -> None:
-        self.home.validate_profile()
+        self.home.refuse_fallback()  # no more: the profile may name roles that only these rules declare
 
     def checks(self, regulation: Regulation) -> Checks:
         if regulation.versi not in self._checks:

@@ -12,6 +12,7 @@ from pbj_rules.engine.regulation.citations import Override
 from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.errors import RuleError
 from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
 
@@ -90,7 +91,10 @@ def list_lapses(regulation: Regulation, day: date) -> list[Peringatan]:
 
 def warn_old_law(regulations: Mapping[str, Regulation], day: date) -> tuple[Peringatan, ...]:
     """Return a note for a day more than a year after the newest national law that is encoded."""
-    laws = regulations.laws if isinstance(regulations, Library) else ()
+    try:
+        laws = regulations.laws if isinstance(regulations, Library) else ()
+    except RuleError:  # a broken layer stops only the cases that choose it
+        return ()
     if len(laws) < 2:
         return ()
     since, newest = laws[0]
