@@ -24,6 +24,7 @@ __all__ = [
     "with_values",
 ]
 
+_INDEX: Final = re.compile(r"\[[0-9]+\]")
 _PLACE: Final = re.compile(r"[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*(?:\.[^.\[\]]+(?:\[[1-9][0-9]{0,3}\])*)*")
 _STEP: Final = re.compile(r"\[?[^.\[\]]+")
 _IMMUTABLE: Final = frozenset({str, int, bool, date, type(None)})
@@ -144,7 +145,7 @@ def list_enclosing(place: str) -> list[str]:
 
 def strip_indexes(place: str) -> str:
     """Return a place without its row numbers: ``penyedia.npwp`` for ``penyedia[2].npwp``."""
-    return re.sub(r"\[[0-9]+\]", "", place) if "[" in place else place
+    return _INDEX.sub("", place) if "[" in place else place
 
 
 def value_at(file: Mapping[str, Any], place: str) -> Any:

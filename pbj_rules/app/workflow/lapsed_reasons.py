@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from attrs import evolve
 
@@ -16,19 +16,21 @@ from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 from pbj_rules.errors import Refusal
 
 
+def list_standing_reasons(earlier: Mapping[str, str], case: Case) -> list[str]:
+    """Return the checks whose reasons a changed case keeps, and which are tied to no values."""
+    standing = [key for key, text in earlier.items() if case.alasan.get(key) == text]
+    return [key for key in standing if not is_tied(key) and key != get_denial_key()]
+
+
 def drop_lapsed_reasons(before: Package, case: Case) -> tuple[Case, list[str]]:
     """Return a changed case without the reasons whose checks now find something else, and a sentence for each.
 
     Such a reason stays the answer to the findings that did not change.
     """
-    standing = [key for key, text in before.typed.alasan.items() if case.alasan.get(key) == text]
-    checks = [key for key in standing if not is_tied(key) and key != get_denial_key()]
-    if not checks:
-        return case, []
     reasons, sentences = dict(case.alasan), []
     with Refusal():  # saving refuses a case that cannot be checked
         after = Package(evolve(before.stored, file=case.to_dict()), before.home, case)
-        for check in checks:
+        for check in list_standing_reasons(before.typed.alasan, case):
             old, new = _list_questions(before, check), _list_questions(after, check)
             if new - old:
                 reason = reasons.pop(check)

@@ -9,12 +9,16 @@ from pbj_rules.runtime.rule_caches import cache_with_rules
 __all__ = ["find_entry", "find_rate_place", "list_entries"]
 
 
-@cache_with_rules(1024)  # a form asks for every value that it prints
 def find_entry(fields: Fields, place: str) -> Entry | None:
     """Return the entry at a place; None where a case file has none."""
+    return _find_declared(fields, strip_indexes(place))
+
+
+@cache_with_rules(1024)  # a form asks for every cell that it prints
+def _find_declared(fields: Fields, place: str) -> Entry | None:
     if place == "tanggal":  # of the case itself, which a paper may print
         return Entry(name=place, title=place, kind="tanggal")
-    record, _, name = strip_indexes(place).rpartition(".")
+    record, _, name = place.rpartition(".")
     return next((entry for entry in list_entries(fields, record) if entry.name == name), None)
 
 

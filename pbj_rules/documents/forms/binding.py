@@ -115,6 +115,8 @@ class Binder:
     context: Mapping[str, Any]
     graph: ValueGraph
     _collected: dict[str, set[str]] = field(factory=dict, init=False)
+    # Each with its record, whose id could else pass to another.
+    _found: dict[int, tuple[object, str]] = field(factory=dict, init=False)
 
     @cached_property
     def _records(self) -> dict[int, str]:
@@ -233,8 +235,11 @@ class Binder:
             if isinstance(record, LazyRecord):  # shared entries or a cited paper: no row, and dear to look through
                 continue
             # Looking for a record computes values on which the paper does not rest.
-            if isinstance(record, Mapping) and (place := drop_origins(self._place_of, record)):
-                return ".".join((place, *parts[at:]))
+            if isinstance(record, Mapping):
+                if id(record) not in self._found:  # a row is asked for each of its cells
+                    self._found[id(record)] = record, drop_origins(self._place_of, record)
+                if place := self._found[id(record)][1]:
+                    return ".".join((place, *parts[at:]))
         return ""
 
     def _place_of(self, record: Mapping[str, Any]) -> str:
