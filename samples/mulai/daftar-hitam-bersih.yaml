@@ -1,5 +1,5 @@
 # NPWP pemohon tidak ada dalam daftar hitam: pendaftarannya sebagai penyedia dilanjutkan.
-# Coba: ganti `npwp` pemohon dengan yang ada dalam `daftar_hitam`. Pendaftarannya ditolak.
+# Coba: ganti `nama` dan `npwp` pemohon dengan yang ada dalam `daftar_hitam`. Pendaftarannya ditolak.
 kasus: daftar-hitam-bersih
 sop: registrasi-penyedia
 regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
