@@ -28,12 +28,13 @@ from pbj_rules.documents.templates.jinja.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
 from pbj_rules.runtime.tracking import drop_origins
 
-__all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "unmarked"]
+__all__ = ["VALUE", "VALUE_END", "Binder", "Bound", "FormPrintout", "list_marked", "unmarked"]
 
 # Around a printed value, the first with its number: noncharacters, as those of blanks.
 VALUE: Final = "\ufdd9{}\ufdda"
 VALUE_END: Final = "\ufddb"
 _MARKS: Final = [re.escape(mark).replace(r"\{\}", "[0-9]+").encode() for mark in (VALUE, VALUE_END, BEGIN, END)]
+_VALUE_NUMBER: Final = re.compile(VALUE.format("([0-9]+)").encode())
 # The names of lists whose rows are those of the case, by the part that they are.
 _LISTS: Final = {"peserta": "penyedia", "pokja": "pejabat.pokja"}
 
@@ -98,6 +99,11 @@ class FormPrintout(Printout):
             if number:
                 found.append((of, items[number - 1]))
         return found
+
+
+def list_marked(page: bytes) -> list[int]:
+    """Return the numbers of the values that a page shows, in its order."""
+    return [int(number) for number in _VALUE_NUMBER.findall(page)]
 
 
 def unmarked(page: bytes) -> bytes:
