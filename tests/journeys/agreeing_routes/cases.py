@@ -21,7 +21,7 @@ DAY = {"tanggal": "2027-02-10"}
 FIRM = {"nama": "CV Uji Kapuas", "npwp": "02.468.135.7-735.000"}
 OTHER_FIRM = {"nama": "PT Lain", "npwp": "03.999.888.7-731.000"}
 RUNNING = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
-ONE_LAW = "regulasi: berlaku\nregulasi_untuk_program: ya\n"
+ONE_LAW = "regulasi: berlaku\n"
 WHO = "Staf"
 
 

@@ -5,12 +5,17 @@ from contextlib import redirect_stdout
 from io import StringIO
 from itertools import count
 
+import pyarrow
+
 from pbj_rules import Desk, InputError
+from pbj_rules.bulk import evaluate_batches
 from pbj_rules.cli.main import main
 from pbj_rules.office.model import get_parts
 from tests.app.web.admin.settings_forms import connect
 from tests.journeys.agreeing_routes.cases import WHO
+from tests.support.batches import expect_status
 
+ISSUING = ("Office.render", "Desk", "HTTP", "pbj run")
 _NUMBERS = count(1)
 
 
@@ -45,8 +50,40 @@ class Routes:
     def run_batch(self, case):
         source = self.write(case).rename(self.folder.with_name("kasus.jsonl"))
         target = source.with_name("hasil.jsonl")
-        assert self.run("batch", source, "--out", target, "--proses", "1")[0] == 0
-        return json.loads(target.read_text("utf-8"))
+        status, _ = self.run("batch", source, "--out", target, "--proses", "1")
+        line = json.loads(target.read_text("utf-8"))
+        assert status == expect_status([line])
+        return line
+
+    def run_arrow(self, case):
+        rows = pyarrow.RecordBatch.from_pylist([{"isi": json.dumps(case)}])
+        (answers,) = evaluate_batches([rows], self.office)
+        return json.loads(answers["hasil"][0].as_py())
+
+    def issue(self, route, case, paper):
+        """Return the number that a route of `ISSUING` gives a paper, or the codes of its refusal."""
+        if route == "pbj run":
+            options = ["--final", "--only", paper, "--out", self.folder.with_name(f"{self.folder.name}-naskah")]
+            status, printed = self.run("run", self.write(case), *options, "--json")
+            if status:
+                return {problem["kode"] for problem in json.loads(printed)["kesalahan"]}
+            return self.fetch_number(case, paper)
+        if route == "HTTP":
+            package = self.post("/kasus", case, "id")
+            response = self.client.post(f"/api/kasus/{package}/naskah/{paper}/terbit")
+            if response.is_error:
+                return {problem["kode"] for problem in response.json()["kesalahan"]}
+            return self.fetch_number(self.desk.package(int(package)).typed, paper)
+        try:
+            if route == "Desk":
+                return self.desk.issue(self.desk.begin(case, WHO).id, WHO, paper).nomor
+            return self.office.render(case, only=[paper], final=True)[0].nomor
+        except InputError as error:
+            return {problem.kode for problem in error.problems}
+
+    def fetch_number(self, case, paper):
+        (issued,) = self.office.prepare(case).render([paper])
+        return issued.nomor
 
     def post(self, path, case, part=None):
         response = self.client.post(f"/api{path}", json=case)

@@ -1,4 +1,4 @@
-"""With `regulasi_untuk_program` an office has one law on every route. Where nobody chose a law, it says so."""
+"""An office has one law on every route. Where nobody chose a law, it says so."""
 
 import json
 
@@ -20,11 +20,12 @@ from tests.journeys.agreeing_routes.cases import (
     SHORT_TENDER,
     SIGNER,
     WHO,
+    catch_problem,
     facts,
     goods,
 )
 from tests.journeys.agreeing_routes.older_records import list_records
-from tests.journeys.agreeing_routes.routes import Routes, find_decision, rename
+from tests.journeys.agreeing_routes.routes import ISSUING, Routes, find_decision, rename
 from tests.office.hosting.cases import (
     AWARD,
     FAILURE,
@@ -36,19 +37,15 @@ from tests.office.hosting.cases import (
     list_codes,
 )
 
-KEY = "regulasi_untuk_program"
 UNCHOSEN = "hukum-tak-dipilih"
-AS_PACKAGES = {"Desk", "HTTP", "HTTP decide", "HTTP package"}
+NOTICE = "pengumuman-tender"
+LEGAL_BASIS = "dasar_hukum: [{teks: Peraturan Presiden Nomor 16 Tahun 2018, berlaku_sejak: 2018-03-22}]\n"
+PERBUP_LAW = f"regulasi: {PERBUP}\n"
 
 
 @pytest.fixture(scope="module")
 def one_law(tmp_path_factory):
     return Routes(create_office(tmp_path_factory.mktemp("satu") / "kantor", ONE_LAW))
-
-
-@pytest.fixture(scope="module")
-def two_laws(tmp_path_factory):
-    return Routes(create_office(tmp_path_factory.mktemp("dua") / "kantor", "regulasi: berlaku\n"))
 
 
 @pytest.fixture(scope="module")
@@ -68,6 +65,7 @@ def ask_every_route(routes, case):
         "Desk with a Case": routes.desk.begin(office.engine.read(rename(case)), WHO).result.to_dict(),
         "HTTP package": routes.post("/kasus", rename(case), "hasil"),
         "pbj batch": routes.run_batch(case),
+        "evaluate_batches": routes.run_arrow(case),
     }
     decisions = {route: find_decision(result, QUORUM) for route, result in results.items()}
     return {route: one["nilai"] for route, one in (decisions | routes.decide(QUORUM, case)).items()}
@@ -104,96 +102,76 @@ def test_a_decision_that_only_the_profiles_law_has_is_known(one_law):
     assert {decision["nilai"] for decision in decisions.values()} == {stated.nilai}
 
 
-def test_without_the_key_programs_keep_the_default_and_are_told_of_it(two_laws):
-    outcomes = ask_every_route(two_laws, SHORT_TENDER)
-    assert outcomes == {route: "terpenuhi" if route in AS_PACKAGES else "kurang" for route in outcomes}
-    office = two_laws.office
-    for warnings in (
-        office.decide(QUORUM, SHORT_TENDER).peringatan,
-        office.engine.decide(QUORUM, SHORT_TENDER).peringatan,
-        office.evaluate(SHORT_TENDER).peringatan,
-        two_laws.run_json(SHORT_TENDER)["peringatan"],
-    ):
-        assert len([text for text in warnings if f"`{KEY}: ya`" in text]) == 1
+@pytest.mark.parametrize(("law", "outcome", "warnings"), [(ONE_LAW, "terpenuhi", 0), ("", "kurang", 1)])
+@pytest.mark.parametrize("switch", ["ya", "tidak"])
+def test_the_switch_of_an_earlier_profile_changes_nothing(tmp_path, switch, law, outcome, warnings):
+    office = create_office(tmp_path, f"{law}regulasi_untuk_program: {switch}\n")
+    decision = office.decide(QUORUM, DAY | facts(jumlah_penawaran=2))
+    assert (decision.nilai, len(decision.peringatan)) == (outcome, warnings)
 
 
-@pytest.mark.parametrize("settings", [f"regulasi: berlaku\n{KEY}: tidak\n", f"{KEY}: ya\n"])
-def test_the_key_switched_off_or_without_a_law_changes_nothing(tmp_path, settings):
-    decision = create_office(tmp_path, settings).decide(QUORUM, DAY | facts(jumlah_penawaran=2))
-    assert (decision.nilai, len(decision.peringatan)) == ("kurang", 1)
-
-
-def test_setting_up_writes_the_key(tmp_path):
+def test_the_law_that_is_set_up_reaches_programs(tmp_path):
     create_blank_office(tmp_path)
     Desk.open(tmp_path).settings.set_up("Admin", ANSWERS | {"regulasi": "berlaku"})
     assert Office.open(tmp_path).decide(QUORUM, SHORT_TENDER).nilai == "terpenuhi"
 
 
-@pytest.mark.parametrize(("settings", "outcome"), [("", "terpenuhi"), (f"regulasi: {PERBUP}\n", "kurang")])
-def test_only_the_first_choice_of_a_law_on_the_page_writes_the_key(tmp_path, settings, outcome):
+@pytest.mark.parametrize("settings", ["", PERBUP_LAW])
+def test_a_law_that_is_chosen_on_the_page_reaches_programs(tmp_path, settings):
     create_office(tmp_path, settings)
     response = connect(Desk.open(tmp_path)).post("/kantor/hukum", data={"regulasi": "berlaku"}, follow_redirects=False)
     assert response.status_code == 303
     office = Office.open(tmp_path)
-    assert (office.profile.regulasi, office.decide(QUORUM, SHORT_TENDER).nilai) == ("berlaku", outcome)
+    assert (office.profile.regulasi, office.decide(QUORUM, SHORT_TENDER).nilai) == ("berlaku", "terpenuhi")
 
 
-def test_a_case_with_papers_in_the_store_keeps_its_law_when_the_key_is_added(tmp_path):
+def test_only_the_routes_that_read_issued_papers_keep_their_law(tmp_path):
     folder = tmp_path / "kantor"
-    (issued,) = create_office(folder, "regulasi: berlaku\n").render(SHORT_TENDER, only=[FAILURE], final=True)
+    (issued,) = create_office(folder, PERBUP_LAW).render(SHORT_TENDER, only=[FAILURE], final=True)
     routes = Routes(create_office(folder, ONE_LAW))
     office = routes.office
     (again,) = office.render(SHORT_TENDER, only=[FAILURE], final=True)
     assert again.content == issued.content
     assert "kasus-berubah" not in list_codes(again)
-    assert office.evaluate(rename(SHORT_TENDER)).get_decision(QUORUM).nilai == "terpenuhi"
-    outcomes = {
+    assert office.prepare(rename(SHORT_TENDER)).result.get_decision(QUORUM).nilai == "terpenuhi"
+    joined = {
         "prepare": office.prepare(SHORT_TENDER).result.get_decision(QUORUM).nilai,
-        "evaluate": office.evaluate(SHORT_TENDER).get_decision(QUORUM).nilai,
-        "decide": office.decide(QUORUM, SHORT_TENDER).nilai,
         "pbj run": find_decision(routes.run_json(SHORT_TENDER), QUORUM)["nilai"],
-        "pbj batch": find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"],
         "pbj explain": "kurang" if EXTENDED in routes.run("explain", routes.write(SHORT_TENDER))[1] else "terpenuhi",
         "Desk with a file": routes.desk.begin(routes.write(SHORT_TENDER), WHO).result.get_decision(QUORUM).nilai,
     }
-    assert outcomes == dict.fromkeys(outcomes, "kurang")
-    assert find_decision(routes.run_batch(rename(SHORT_TENDER)), QUORUM)["nilai"] == "terpenuhi"
-
-
-def test_arrow_rows_keep_the_law_of_their_issued_papers(tmp_path):
-    pyarrow = pytest.importorskip("pyarrow")
-    from pbj_rules.bulk import evaluate_batches
-
-    create_office(tmp_path, "regulasi: berlaku\n").render(SHORT_TENDER, only=[FAILURE], final=True)
-    rows = [{"isi": json.dumps(case, default=str)} for case in (SHORT_TENDER, rename(SHORT_TENDER))]
-    (batch,) = evaluate_batches([pyarrow.RecordBatch.from_pylist(rows)], create_office(tmp_path, ONE_LAW))
-    assert [dict(row["keputusan"])[QUORUM] for row in batch.to_pylist()] == ["kurang", "terpenuhi"]
+    assert joined == dict.fromkeys(joined, "kurang")
+    alone = {
+        "evaluate": office.evaluate(SHORT_TENDER).get_decision(QUORUM).nilai,
+        "decide": office.decide(QUORUM, SHORT_TENDER).nilai,
+        "pbj batch": find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"],
+        "evaluate_batches": find_decision(routes.run_arrow(SHORT_TENDER), QUORUM)["nilai"],
+    }
+    assert alone == dict.fromkeys(alone, "terpenuhi")
 
 
 @pytest.mark.parametrize("release", ["today", "0.9.0", "0.8.0"])
-def test_a_case_with_a_hosts_records_keeps_its_law_when_the_key_is_added(one_law, two_laws, release):
-    numbers = Numbers()
-    papers = two_laws.office.prepare(SHORT_TENDER, issued=(), numbers=numbers).render([FAILURE], final=True)
+def test_a_case_with_a_hosts_records_keeps_its_law_when_the_profile_changes(one_law, tmp_path, release):
+    numbers, earlier = Numbers(), create_office(tmp_path, PERBUP_LAW)
+    papers = earlier.prepare(SHORT_TENDER, issued=(), numbers=numbers).render([FAILURE], final=True)
     records = list_records(papers, release)
     prepared = one_law.office.prepare(SHORT_TENDER, issued=iter(records), numbers=numbers)
     (again,) = prepared.render([FAILURE], final=True)
     assert (prepared.result.status, again.content) == ("gagal", papers[0].content)
     assert "kasus-berubah" not in list_codes(again)
-    assert not [text for text in prepared.result.peringatan if KEY in text]
     assert one_law.office.evaluate(SHORT_TENDER, issued=iter(records)).status == "gagal"
 
 
-@pytest.mark.parametrize("later", [f"regulasi: {PERBUP}\n{KEY}: ya\n", "regulasi: berlaku\n"], ids=["law", "no key"])
+@pytest.mark.parametrize("later", [PERBUP_LAW, ""], ids=["another law", "no law"])
 def test_a_case_with_issued_papers_keeps_its_law_when_the_profile_changes(tmp_path, later):
     case = with_values(SHORT, {"regulasi": None})
     create_office(tmp_path, ONE_LAW).render(case, only=["pengumuman-tender"], final=True)
     office = create_office(tmp_path, later)
-    assert office.evaluate(rename(case)).get_decision(QUORUM).nilai == "kurang"
-    assert office.evaluate(case).get_decision(QUORUM).nilai == "terpenuhi"
-    assert office.decide(QUORUM, case).nilai == "terpenuhi"
+    assert office.prepare(rename(case)).result.get_decision(QUORUM).nilai == "kurang"
+    assert office.prepare(case).result.get_decision(QUORUM).nilai == "terpenuhi"
 
 
-def test_stored_packages_keep_their_law_when_the_key_is_added(tmp_path):
+def test_stored_packages_keep_their_law_when_the_profile_chooses_one(tmp_path):
     folder = tmp_path / "kantor"
     before = Routes(create_office(folder))
     numbers = [before.desk.begin(given, WHO).id for given in (rename(SHORT_TENDER), before.write(SHORT_TENDER))]
@@ -250,20 +228,54 @@ def test_a_broken_profile_never_leaves_its_cases_to_the_default_law(tmp_path, ca
     assert main(["backup", str(tmp_path / "cadangan.sqlite"), "--kantor", str(folder)]) == 0
 
 
-def test_a_comment_in_a_broken_profile_chooses_no_law(tmp_path):
-    folder = tmp_path / "kantor"
-    create_office(folder)
-    with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
-        profile.write(f"\n# {KEY}: ya\nkalender: {{libur: [rusak\n")
-    decision = Office.open(folder).decide(QUORUM, {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}})
-    assert decision.nilai == "kurang"
-
-
-@pytest.mark.parametrize("address", ["Jalan Contoh 5", "Jalan Contoh #5"])
-def test_a_value_in_a_broken_profile_hides_no_key_on_its_line(tmp_path, address):
-    folder = tmp_path / "kantor"
-    create_office(folder)
-    profile = json.dumps({"alamat": address, "regulasi": "perpres-12-2021", KEY: True})
-    (folder / "profil.yaml").write_text(profile.removesuffix("}"), "utf-8")
+@pytest.mark.parametrize("settings", ["kalender: {libur: [rusak\n", "regulsi: berlaku\n", "regulasi: berlku\n"])
+def test_a_broken_profile_is_refused_at_once(tmp_path, settings):
     with pytest.raises(OfficeError, match=r"profil\.yaml"):
-        Office.open(folder).decide(QUORUM, {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}})
+        create_office(tmp_path, settings)
+
+
+def test_the_routes_give_one_number_and_one_refusal_under_a_short_profile(tmp_path):
+    case = with_values(SHORT, {"regulasi": None})
+    numbers, refusals = {}, {}
+    for route in ISSUING:
+        routes = Routes(create_office(tmp_path / route, ONE_LAW + LEGAL_BASIS))
+        assert len((routes.folder / "profil.yaml").read_text("utf-8").splitlines()) == 6
+        refusals[route] = routes.issue(route, rename(with_values(case, {"paket.nama": "None"})), NOTICE)
+        numbers[route] = routes.issue(route, case, NOTICE)
+    assert refusals == dict.fromkeys(ISSUING, refusals["Office.render"])
+    assert refusals["Office.render"] == {"pemeriksaan-salah"}
+    assert numbers == dict.fromkeys(ISSUING, "000.3/1/PENGUMUMAN-TENDER/2026")
+
+
+def test_the_routes_give_one_refusal_of_a_case_in_bulk_too(one_law):
+    case = with_values(SHORT_TENDER, {"fakta.jumlah_penawaran": "dua puluh x"})
+    codes = one_law.evaluate(case) | one_law.decide(QUORUM, case)
+    codes["pbj batch"] = one_law.run_batch(case)["kesalahan"][0]["kode"]
+    codes["evaluate_batches"] = one_law.run_arrow(case)["kesalahan"][0]["kode"]
+    assert codes == dict.fromkeys(codes, catch_problem(one_law.office.evaluate, case).kode)
+
+
+@pytest.mark.parametrize("route", ISSUING)
+def test_a_paper_that_national_law_would_reverse_waits_until_a_law_is_named(tmp_path, route):
+    routes = Routes(create_office(tmp_path / "kantor"))
+    assert routes.issue(route, rename(SHORT_TENDER), FAILURE) == {UNCHOSEN}
+    assert routes.issue(route, SHORT_TENDER | {"regulasi": PERBUP}, FAILURE).startswith("000.3/1/")
+
+
+def test_a_paper_that_both_laws_call_for_needs_no_choice(tmp_path):
+    case = with_values(SHORT_TENDER, {"fakta.jumlah_penawaran": 0, "fakta.jumlah_penawaran_perpanjangan": 0})
+    (paper,) = create_office(tmp_path).render(case, only=[FAILURE], final=True)
+    assert UNCHOSEN not in list_codes(paper)
+
+
+@pytest.mark.parametrize(("day", "notes"), [("2027-09-22", 0), ("2027-09-23", 1), ("2028-02-29", 1), ("2035-03-05", 1)])
+def test_a_case_more_than_a_year_after_the_newest_law_has_a_note(one_law, day, notes):
+    case = {"kasus": "kelak", "sop": "tender-seleksi", "tanggal": day} | facts(perubahan_dokumen=[], jumlah_penawaran=3)
+    warnings = {
+        "evaluate": one_law.office.evaluate(case).peringatan,
+        "under the Perbup": one_law.office.evaluate(case | {"regulasi": PERBUP}).peringatan,
+        "decide": one_law.office.decide(QUORUM, case).peringatan,
+        "pbj batch": one_law.run_batch(case)["peringatan"],
+    }
+    counts = {route: sum("lebih dari setahun" in text for text in texts) for route, texts in warnings.items()}
+    assert counts == dict.fromkeys(warnings, notes)

@@ -134,7 +134,7 @@ def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tm
     for package in [desk.package(only)] if only else desk.packages():
         names = [paper["id"] for paper in package.to_dict()["naskah"] if paper["keadaan"] == "terbit"]
         if names:
-            papers = Office(desk.office()).render(package.stored.file, only=names)
+            papers = Office(desk.office()).prepare(package.stored.file).render(names)
             # The first release recorded no values, so its papers can only say that the words differ.
             changed += [(package.id, paper.id) for paper in papers if "kasusnya berubah" in paper.catatan]
             fetched += sum("sudah-terbit" in list_codes(paper) for paper in papers)
