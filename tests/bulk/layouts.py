@@ -7,10 +7,13 @@ from itertools import pairwise
 import pyarrow as pa
 from pyarrow import parquet
 
-from pbj_rules import InputError
+from pbj_rules import InputError, Office
+from pbj_rules.bulk.evaluating import has_sanctioned_bidder
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.model import get_parts
 from tests.support.drawing import draw_answer, draw_case
 
+OFFICE = Office.open()
 WITA = timezone(timedelta(hours=8))  # the zone of the shipped office
 
 
@@ -86,9 +89,16 @@ def summarize(line):
     return {key: value for key, value in result.items() if key != "peringatan"}
 
 
+def evaluate_as_batch(engine, case):
+    """Return a case's result. As in a batch, it is checked if a bidder is or may be sanctioned."""
+    if has_sanctioned_bidder(get_parts(OFFICE), engine.read(case)):
+        return OFFICE.evaluate(case, perbedaan=False)
+    return engine.evaluate(case)
+
+
 def evaluate_alone(engine, case):
     try:
-        return summarize(engine.evaluate(case).to_json())
+        return summarize(evaluate_as_batch(engine, case).to_json())
     except InputError:
         return {"kasus": case["kasus"]}
 

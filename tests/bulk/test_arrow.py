@@ -20,6 +20,7 @@ from pbj_rules import Engine, Office
 from pbj_rules.bulk import evaluate_batches
 from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
+from tests.bulk.layouts import evaluate_as_batch
 from tests.support.drawing import draw_case
 from tests.support.trials import scale
 
@@ -164,8 +165,9 @@ def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, c
     rows = batch_of(*({"berkas": json.dumps(case)} for case in drawn))
     lines = (tmp_path / "hasil.jsonl").read_text("utf-8").splitlines()
     for case, row, line in zip(drawn, answers(rows), lines, strict=True):
-        result = engine.evaluate(case)
-        assert result.to_json() == plain.evaluate(case).to_json() == line
+        assert engine.evaluate(case).to_json() == plain.evaluate(case).to_json()
+        result = evaluate_as_batch(engine, case)
+        assert result.to_json() == line
         if case.get("paket", {}).get("pagu") == 1:  # a table's amounts may be in millions
             *_, warning = json.loads(row["hasil"])["peringatan"]
             assert "di bawah Rp10.000" in warning

@@ -63,7 +63,7 @@ def batch(tmp_path, capsys, monkeypatch, shipped):
     monkeypatch.setattr(Office, "open", lambda *_, **__: shipped)  # loaded once, for speed
 
     def batch(path, *options, status=0):
-        out = tmp_path / "hasil.jsonl"
+        out = tmp_path / f"hasil-{path.name}.jsonl"
         given = main(["batch", str(path), "--out", str(out), "--proses", "1", *options])
         lines = list(map(json.loads, out.read_text("utf-8").splitlines())) if out.exists() else []
         assert given == (status or expect_status(lines))

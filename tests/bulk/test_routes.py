@@ -309,9 +309,12 @@ def test_a_row_whose_name_reads_like_a_total_is_a_case(run):
     assert [result["kasus"] for result in run(ROW, {"kasus": "Jumlah", "paket.pagu": 10**9})] == ["a", "Jumlah"]
 
 
-def test_a_misspelt_column_is_never_passed_over_in_silence(run):
-    _, result = run(ROW, ROW | {"regulsi": "berlaku"})
-    assert "regulsi" in json.dumps(result)
+def test_a_value_in_a_misspelt_column_refuses_its_row(run):
+    decided, refused = run(ROW, ROW | {"regulsi": "berlaku"})
+    assert decided["status"] == "gagal"
+    (problem,) = refused["kesalahan"]
+    assert "regulsi" in json.dumps(problem)
+    assert "regulasi" in problem["perbaikan"]
 
 
 @pytest.mark.parametrize(

@@ -114,7 +114,10 @@ def test_a_table_gives_what_the_same_cases_give_as_lines(ending: str, write: Any
     lines, table = tmp_path / "kasus.jsonl", tmp_path / f"kasus.{ending}"
     lines.write_text(lines_of([QUALIFICATION, QUALIFICATION]))
     write(table)
-    assert batch(table) == batch(lines)
+    from_table = batch(table)
+    for result in tmp_path.glob("hasil.*"):
+        result.unlink()
+    assert from_table == batch(lines)
 
 
 def test_several_answers_stand_in_a_cell_as_in_a_case_file(tmp_path: Path) -> None:
@@ -157,7 +160,7 @@ def test_results_never_take_the_place_of_their_cases(tmp_path: Path, capsys: pyt
     assert source.read_text() == lines_of([QUALIFICATION])
 
 
-def test_one_blacklist_answers_for_every_case_that_has_none(tmp_path: Path) -> None:
+def test_one_blacklist_answers_for_every_case(tmp_path: Path) -> None:
     blacklist = tmp_path / "daftar-hitam.csv"
     blacklist.write_text("npwp,nama,mulai,selesai\n012345678901000,CV Contoh,2020-01-01,2020-12-31\n")
     later = {**REGISTRATION, "tanggal": "2021-04-01"}
@@ -165,7 +168,7 @@ def test_one_blacklist_answers_for_every_case_that_has_none(tmp_path: Path) -> N
     source = tmp_path / "kasus.jsonl"
     source.write_text(lines_of([REGISTRATION, later, {**REGISTRATION, "daftar_hitam": []}, denied]))
     *told, contradicted = batch(source, "--daftar-hitam", str(blacklist))
-    assert [one["status"] for one in told] == ["ditolak", "menunggu", "menunggu"]
+    assert [one["status"] for one in told] == ["ditolak", "menunggu", "ditolak"]
     assert [one["kode"] for one in contradicted["kesalahan"]] == ["jawaban-bertentangan"]
 
 
@@ -308,3 +311,32 @@ def peak_of(cases: int, folder: Path) -> int:
 @pytest.mark.skipif(sys.platform == "win32", reason="there the memory of a process is asked for in another way")
 def test_ten_times_as_many_cases_take_no_more_memory(tmp_path: Path) -> None:
     assert peak_of(100_000, tmp_path) < 1.3 * peak_of(10_000, tmp_path)
+
+
+def test_a_finished_result_gives_way_only_to_its_own_input(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    first, second, out = (tmp_path / name for name in ("maret.jsonl", "april.jsonl", "hasil.jsonl"))
+    first.write_text(lines_of([QUALIFICATION]))
+    second.write_text(lines_of([REGISTRATION]))
+    batch(first)
+    written = {file: file.read_bytes() for file in tmp_path.iterdir()}
+    assert main(["batch", str(second), "--out", str(out), "--proses", "1"]) == 2
+    assert "sudah ada" in capsys.readouterr().err
+    assert {file: file.read_bytes() for file in tmp_path.iterdir()} == written
+    first.write_text(lines_of([QUALIFICATION, REGISTRATION]))
+    assert len(batch(first)) == 2
+
+
+@pytest.mark.parametrize("name", ["hasil.jsonl", "hasil.svg"])
+def test_a_file_of_unknown_origin_is_not_replaced(name: str, tmp_path: Path) -> None:
+    source = tmp_path / "kasus.jsonl"
+    source.write_text(lines_of([QUALIFICATION]))
+    (tmp_path / name).write_text("milik orang lain")
+    assert main(["batch", str(source), "--out", str(tmp_path / "hasil.jsonl"), "--proses", "1"]) == 2
+    assert (tmp_path / name).read_text() == "milik orang lain"
+
+
+def test_a_misspelt_column_of_a_csv_refuses_its_rows(tmp_path: Path) -> None:
+    source = tmp_path / "kasus.csv"
+    source.write_text("kasus,sop,tanggal,regulsi\na,prakualifikasi,2020-04-01,berlaku\n")
+    (line,) = batch(source)
+    assert "regulsi" in json.dumps(line["kesalahan"])
