@@ -28,8 +28,10 @@ def test_encodings_and_line_endings(encoding, newline):
     assert cells(content) == [("nama", "luas"), ("Café “Contoh”", "12 m²")]
 
 
-def test_mixed_encodings():
-    assert cells("a,m²\n".encode() + "b,m²\n".encode("cp1252")) == [("a", "m²"), ("b", "m²")]
+def test_mixed_encodings_are_read_as_windows_1252_and_reported():
+    content = "a,m²\n".encode() + "b,m²\n".encode("cp1252")
+    assert cells(content) == [("a", "mÂ²"), ("b", "m²")]
+    assert "Windows-1252" in "".join(open_source(content).notes)
 
 
 @pytest.mark.parametrize(
