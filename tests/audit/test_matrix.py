@@ -451,7 +451,7 @@ def test_orphans_are_found_in_every_layer_and_beneath_them(capsys: pytest.Captur
     # A sample that names the regulation beneath is run by the layer all the same, so it adds no orphan.
     samples = Path(shutil.copytree(samples_directory(), tmp_path / "samples"))
     named = samples / "pelaksanaan-kontrak" / "administrasi-diperbaiki-dua-kali.yaml"
-    named.write_text(f"regulasi: {SHIPPED.name}\n" + named.read_text(encoding="utf-8"), encoding="utf-8")
+    assert f"regulasi: {SHIPPED.name}" in named.read_text(encoding="utf-8")
     matrix = matrix_of(capsys, "--rules", layer, "--samples", samples, status=1)
     assert found_in(matrix) == [
         ("kutipan-tanpa-baris", "kuorum-penawaran-terpenuhi", "tender-seleksi/8"),

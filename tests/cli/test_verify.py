@@ -41,7 +41,7 @@ def test_a_seal_alone_shows_that_a_paper_is_intact_and_not_that_it_was_issued(pa
     assert f"{paper}: UTUH, tetapi tidak diketahui pernah terbit naskah bapp, kode verifikasi" in shown
     assert "setiap bita dari setiap bagian berkas" in shown
     assert "bukan tanda tangan" in shown
-    assert "--kasus KASUS" in shown
+    assert "--kantor FOLDER" in shown
 
 
 def test_one_changed_paper_among_many_is_found(folder: Path, changed: Path, capsys: Output) -> None:

@@ -380,7 +380,7 @@ def test_the_file_that_is_written_keeps_all_else(engine: Engine, tmp_path: Path)
         assert main(["why-not", str(path), "surat-perintah=spp", "--out", str(target)]) == 0
         before, after = read_file(path).plain(), read_file(target).plain()
         assert after["paket"].pop("jenis") == "barang"
-        assert after.pop("regulasi") == "perbup-balangan-21-2020", "what was asked under is said"
+        assert after["regulasi"] == "perbup-balangan-21-2020", "what was asked under is said"
         del before["paket"]["jenis"]
         assert after == before
         assert ("surat-perintah", "spp") in {(one.id, one.nilai) for one in engine.evaluate(target).keputusan}

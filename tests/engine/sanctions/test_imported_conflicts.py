@@ -12,6 +12,7 @@ from pbj_rules.app.admin.blacklist import LostSanctionsError, import_blacklist
 from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.office.model import get_parts
 from tests.engine.sanctions.firms import registration, verdict
+from tests.office.hosting.cases import create_office
 
 NAME = "CV Meranti Jaya Lestari"
 NPWP = "03.456.789.1-735.000"
@@ -23,8 +24,7 @@ TODAY = date(2026, 6, 1)
 
 @pytest.fixture
 def office(tmp_path):
-    (tmp_path / "profil.yaml").write_text("zona_waktu: WITA\n", "utf-8")
-    return Office.open(tmp_path)
+    return create_office(tmp_path)
 
 
 def bring(office, content, **options):
@@ -109,7 +109,7 @@ def test_a_table_gives_its_verdict(name, office):
 def test_a_new_list_says_how_many_running_sanctions_it_loses(office):
     ended = ["CV Sudah Lewat", "", "14/03/2020", "14/03/2021"]
     bring(office, [HEAD, ROW, ended, *([f"CV Andai {number}", "", *ROW[2:]] for number in range(300))])
-    (warning,) = [line for line in bring(office, [HEAD, OTHER]) if line.startswith("Peringatan")]
+    (warning,) = [line for line in bring(office, [HEAD, OTHER], accepted_losses=301) if line.startswith("Peringatan")]
     assert "301 sanksi yang masih berjalan" in warning
     assert NAME in warning
 
@@ -124,7 +124,7 @@ def test_a_sanction_that_the_new_list_accounts_for_is_not_lost(status, office):
 def test_a_person_must_agree_to_the_loss(office):
     bring(office, [HEAD, ROW])
     with pytest.raises(LostSanctionsError, match=NAME):
-        bring(office, [HEAD, OTHER], accepted_losses=0)
+        bring(office, [HEAD, OTHER])
     assert screen(office) == "masuk"
     bring(office, [HEAD, OTHER], accepted_losses=1)
     assert screen(office) == "tidak-masuk"

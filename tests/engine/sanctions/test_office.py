@@ -15,6 +15,7 @@ from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.offices import Offices
+from tests.app.stage_forms.stages import open_stage
 from tests.app.web.answers import validate_answers
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, upload, verdict
 from tests.support.trials import subset
@@ -202,8 +203,9 @@ def test_a_ready_paper_has_its_coded_warnings_on_every_route(client):
         paper = client.post(route, json=case).json()["naskah"][0]
         assert (paper["id"], paper["keadaan"]) == ("hasil-daftar-hitam", "siap")
         assert {"tanggal", "daftar-hitam-berbeda"} <= {warning["kode"] for warning in paper["peringatan"]}
-    for page in ("/paket/1", "/paket/1/tahap", "/paket/1/naskah/hasil-daftar-hitam"):
+    for page in ("/paket/1", "/paket/1/naskah/hasil-daftar-hitam"):
         assert "ada entri dengan nama yang sama" in client.get(page).text, page
+    assert "ada entri dengan nama yang sama" in open_stage(client).check().text
 
 
 def test_a_returning_applicant_is_checked_on_the_day_of_return(client):

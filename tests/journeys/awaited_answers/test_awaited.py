@@ -85,7 +85,7 @@ def test_a_file_that_gains_the_refusal_can_only_fetch_its_old_award(lenient):
     old = office.render(load("award"), only=[*BEFORE_AWARD, AWARD], final=True)[-1]
     (problem,) = refuse(lambda: office.render(refused, only=[AWARD], final=True))
     assert problem.kode == "kasus-berubah"
-    (again,) = office.render(refused, only=[AWARD])
+    (again,) = office.prepare(refused).render([AWARD])
     assert again.content == old.content
     assert "koreksi" in again.catatan.lower()
 

@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from pbj_rules import with_values
-from tests.app.questions import CHANGED, issue_confirming
+from tests.app.questions import CHANGED, issue_confirming, name_cause
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
 from tests.journeys.awaited_answers.routes import CHOSEN, PAYMENT, WHO, load
@@ -101,7 +101,7 @@ def test_an_old_paper_for_a_changed_case_is_refused_but_can_be_fetched_and_corre
     (old,) = office.render(load(sample, before), only=[paper], final=True)
     problems = refuse(lambda: office.render(load(sample), only=[paper], final=True))
     assert {problem.kode for problem in problems} <= {"kasus-berubah", "keputusan-berbalik"}
-    (again,) = office.render(load(sample), only=[paper])
+    (again,) = office.prepare(load(sample)).render([paper])
     assert again.content == old.content
     assert "koreksi" in again.catatan
     assert all(problem.message in again.catatan for problem in problems)
@@ -110,7 +110,10 @@ def test_an_old_paper_for_a_changed_case_is_refused_but_can_be_fetched_and_corre
     assert new.nomor != old.nomor
 
 
-def test_a_number_that_another_paper_has_is_logged(office, caplog):
+def test_a_number_that_another_paper_has_is_asked_about_and_logged(office, caplog):
     office.render(load("mulai/audit-30-hari", {"isian.surat-info-akun.nomor": "7/UJI"}), final=True)
-    office.render(load("mulai/daftar-hitam-ditolak", {"isian.hasil-daftar-hitam.nomor": "7/UJI"}), final=True)
+    case = load("mulai/daftar-hitam-ditolak", {"isian.hasil-daftar-hitam.nomor": "7/UJI"})
+    problems = refuse(lambda: office.render(case, final=True))
+    assert list(map(name_cause, problems)) == ["nomor-ganda"]
+    office.render(with_values(case, plan_answers(problems)), final=True)
     assert "nomor-ganda" in caplog.text

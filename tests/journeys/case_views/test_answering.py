@@ -91,16 +91,11 @@ def national(tmp_path_factory):
     return create_office(tmp_path_factory.mktemp("nasional"), "regulasi: berlaku")
 
 
-def test_the_profiles_law_is_not_ignored_silently(national):
+def test_the_profiles_law_decides_a_case_that_was_answered_and_saved(national):
     answered = national.engine.answer({**TWO_BIDS, "fakta": {"perubahan_dokumen": []}}, "jumlah_penawaran", 2)
     for case in TWO_BIDS, save(answered):
         result = national.prepare(case).result
-        assert result.get_decision("kuorum-penawaran").nilai == "kurang"
-        (warning,) = result.peringatan
-        assert "`regulasi: berlaku`" in warning
-        mended = national.prepare({**case, "regulasi": "berlaku"}).result
-        assert mended.get_decision("kuorum-penawaran").nilai == "terpenuhi"
-        assert warning not in mended.peringatan
+        assert (result.get_decision("kuorum-penawaran").nilai, result.peringatan) == ("terpenuhi", ())
 
 
 def test_a_chosen_law_or_an_equal_decision_draws_no_warning(national):

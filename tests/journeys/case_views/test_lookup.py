@@ -53,7 +53,7 @@ def test_reading_creates_no_store(tmp_path):
 
 
 def test_a_register_that_does_not_exist_yet_is_not_created(tmp_path):
-    (draft,) = Office.open(register=str(tmp_path / "nomor.sqlite")).render(TENDER, only=[AWARD])
+    (draft,) = Office.open(register=str(tmp_path / "nomor.sqlite")).prepare(TENDER).render([AWARD])
     assert draft.catatan == ""
     assert not read_files(tmp_path)
 
@@ -76,7 +76,7 @@ def test_a_writer_does_not_hold_up_a_draft(office):
     office.render(TENDER, only=EARLIER, final=True)
     with closing(sqlite3.connect(get_parts(office).folder / STORE)) as writer:
         writer.execute("BEGIN IMMEDIATE")
-        assert read_winner(office.render(CHEAPER, only=[AWARD])[0]) == FIRST
+        assert read_winner(office.prepare(CHEAPER).render([AWARD])[0]) == FIRST
 
 
 @pytest.mark.parametrize("version", [5, 9])
@@ -90,7 +90,7 @@ def test_an_older_store_is_not_migrated(tmp_path, version):
         before = list(database.iterdump())
         (name,) = database.execute("SELECT nama FROM kasus JOIN terbit ON kasus.id = terbit.kasus").fetchone()
     for case in TENDER, {**TENDER, "kasus": name}:
-        (draft,) = Office.open(tmp_path).render(case, only=[AWARD])
+        (draft,) = Office.open(tmp_path).prepare(case).render([AWARD])
         assert (draft,) == EXAMPLE.render(case, only=[AWARD])
         assert "simpanan-tak-terbaca" not in list_codes(draft)
     with closing(sqlite3.connect(tmp_path / STORE)) as database:
@@ -109,7 +109,7 @@ def test_a_read_only_office_drafts_and_issues_with_own_numbers(has_store):
             path.chmod(0o555)
         with ordinary_user():
             office = Office.open(folder)
-            (draft,) = office.render(CHEAPER, only=[AWARD])
+            (draft,) = office.prepare(CHEAPER).render([AWARD])
             assert Host(office).issue(CHEAPER) == expected
         # SQLite may need to write beside a store in order to read it. The draft then says so.
         outcomes = [(FIRST, False), (SECOND, True)] if has_store else [(SECOND, False)]
@@ -145,7 +145,7 @@ def test_a_copied_name_brings_in_nothing(office, change):
 def test_a_copied_registration_brings_in_nothing(office, sample, change):
     office.render(load_sample(sample), final=True)
     case = with_values(load_sample(sample), change)
-    assert office.render(case) == office.prepare(case, issued=()).render()
+    assert office.prepare(case).render() == office.prepare(case, issued=()).render()
 
 
 def test_only_a_packages_whole_file_reads_its_papers(office):
@@ -153,10 +153,10 @@ def test_only_a_packages_whole_file_reads_its_papers(office):
     package = desk.begin(TENDER, WHO)
     issued = desk.paper_sets.issue(package.id, WHO, EARLIER)
     file = desk.package(package.id).typed.to_dict()
-    assert office.render(file, only=["bahp"])[0].content == issued[-1].content
+    assert office.prepare(file).render(["bahp"])[0].content == issued[-1].content
     for change in {"penyedia[1].alamat": "Jalan Lain 9"}, {"penyedia": None}, {"penyedia[1].penawaran.harga": None}:
         case = with_values(file, change)
-        drafts = office.render(case)
+        drafts = office.prepare(case).render()
         assert drafts == office.prepare(case, issued=()).render(), change
         assert "berkas-berbeda-dari-paket" in list_codes(drafts[0])
 

@@ -54,13 +54,15 @@ def test_every_reader_sees_the_issued_value(keeper):
         assert case.penyedia[0]["alamat"] == "Jalan Lain 9"
 
 
-def test_the_offices_shortcuts_read_the_store(office):
+def test_only_a_prepared_case_reads_the_store(office):
+    alone = office.evaluate(UNLISTED)
     office.render(LISTED, only=EARLIER, final=True)
     prepared = office.prepare(UNLISTED)
-    assert office.evaluate(UNLISTED) == prepared.result
-    assert office.check(UNLISTED) == prepared.result.pemeriksaan
+    assert (prepared.result.pemenang.nama, alone.pemenang.nama) == (SECOND, FIRST)
     assert office.prepare(prepared.case).context(AWARD)["pemenang"]["nama"] == SECOND
-    assert office.evaluate(UNLISTED, issued=()).pemenang.nama == FIRST
+    assert office.evaluate(UNLISTED) == alone
+    assert office.check(UNLISTED) == alone.pemeriksaan
+    assert read_winner(office.render(UNLISTED, only=[AWARD])[0]) == FIRST
 
 
 def test_a_prepared_case_sees_what_was_issued_since(office):

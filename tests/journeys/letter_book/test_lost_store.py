@@ -99,7 +99,7 @@ def test_deciding_drafting_and_a_hosts_register_need_no_store(folder, unit):
     office, case = Office.open(folder), make_purchase("b")
     case["paket"]["perangkat_daerah"] = unit
     assert office.prepare(case).result.status == "selesai"
-    assert all("simpanan-tak-terbaca" in list_codes(draft) for draft in office.render(case))
+    assert all("simpanan-tak-terbaca" in list_codes(draft) for draft in office.prepare(case).render())
     file = write_case(folder, case)
     for command in ("run", "review"):
         assert main([command, file, "--kantor", str(folder), "--out", str(folder.parent / command)]) == 0

@@ -76,7 +76,7 @@ def test_with_a_month_the_register_does_not_question_itself(folder):
 def test_every_sample_is_numbered_in_order(same_path, sample):
     folder = same_path / "kantor"
     write_office(folder)
-    write_profile(folder, read_profile(folder) | {"nomor": {"pola": "B/{urut:03}/BUKU"}, "nomor_menurut_pola": True})
+    write_profile(folder, read_profile(folder) | {"nomor": {"pola": "B/{urut:03}/BUKU"}})
     office = Office.open(folder)
     try:
         papers = office.render(load_unnumbered(sample), final=True)

@@ -65,19 +65,13 @@ def test_a_running_number_of_an_earlier_pattern_is_not_in_the_book(folder):
     assert office.render(case, final=True)[-1].nomor == "000.3/1/DISDIK/2026"
 
 
-@pytest.mark.parametrize(("is_new", "order"), [(True, "2/2026"), (False, "1/DISDIK/2026")])
-def test_only_in_an_existing_office_does_a_number_gain_a_unit(folder, is_new, order):
-    if is_new:
-        assert main(["init", str(folder.parent / "baru")]) == 0
-        started = read_profile(folder.parent / "baru")
-        write_profile(folder, read_profile(folder) | {"nomor_menurut_pola": started["nomor_menurut_pola"]})
+def test_a_pattern_without_a_unit_gives_all_papers_one_series(folder):
     office = set_pattern(folder, "{urut}/{tahun}")
     papers = [
         *office.render(load_case("late"), only=["hps"], final=True),
         *office.render(load_case("first"), final=True),
     ]
-    others = ["3/2026", "4/2026"] if is_new else ["2/2026", "3/2026"]
-    assert [paper.nomor for paper in papers] == ["1/2026", order, *others]
+    assert [paper.nomor for paper in papers] == ["1/2026", "2/2026", "3/2026", "4/2026"]
     assert all("nomor-ganda" not in list_codes(paper) for paper in papers)
 
 

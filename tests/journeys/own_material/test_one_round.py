@@ -18,13 +18,15 @@ from tests.journeys.own_material.offices import (
 )
 from tests.support.trials import subset
 
-AWARD = "ba-penetapan-pemenang"
+AWARD, PERBUP = "ba-penetapan-pemenang", "perbup-balangan-21-2020"
 # The examples give all bidders one address, and sums that do not suit a large budget.
 ABOUT_EXAMPLES = ("dua-penawar-satu-alamat", "salah-ketik")
 START = {"kasus": "a", "tanggal": "2020-09-14"}
 LARGE = with_values(TENDER, {"paket.nama": None})
 SMALL = with_values(LARGE, {"paket.pagu": 900_000_000})
-BIDS = [{"nama": f"PT {name}", "penawaran": {"harga": 800_000_000 + at}} for at, name in enumerate("ABC")]
+BIDS = [
+    {"nama": f"PT {name}", "penawaran": {"harga": 800_000_000 + at, "memenuhi": True}} for at, name in enumerate("ABC")
+]
 APPLICANT = START | {"sop": "registrasi-penyedia"}
 SANCTION = FIRM | {"mulai": "2020-04-01", "selesai": "2021-03-31"}
 AUDITOR = START | {"sop": "registrasi-auditor", "fakta": AUDIT["fakta"]}
@@ -52,12 +54,12 @@ NATIONAL_FACTS = {
 }
 
 
-@pytest.mark.parametrize("law", subset([None, "berlaku"], [None]))
+@pytest.mark.parametrize("law", subset([PERBUP, "berlaku"], [PERBUP]))
 @pytest.mark.parametrize("name", CASES)
 def test_the_first_error_is_enough(office, name, law):
     case, paper = CASES[name]
     case = with_values(case, {"kasus": f"{name}-{law}", "regulasi": law})
-    if law:
+    if law != PERBUP:
         case = with_values(case, NATIONAL_FACTS.get(name, {}))
     with pytest.raises(InputError) as first:
         issue(office, case, paper)
