@@ -13,6 +13,7 @@ from typing import Any
 from lxml import etree
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
+MARK_HEADER = "word/header-tanda1.xml"  # holds the watermark of pages that have no header of their own
 
 
 def parts_of(content: bytes) -> dict[str, bytes]:
@@ -43,6 +44,13 @@ def every_text(content: bytes) -> str:
     pages = [data for name, data in sorted(parts_of(content).items()) if re.match(r"word/(?:header|footer)", name)]
     margins = [text_of(paragraph) for data in pages for paragraph in etree.fromstring(data).iter(f"{W}p")]
     return "\n".join([whole_text(content), *margins])
+
+
+def list_watermarks(content: bytes) -> list[str]:
+    """The words that the headers draw across the pages."""
+    headers = [data for name, data in parts_of(content).items() if re.match(r"word/header[^/]*\.xml", name)]
+    shapes = [shape for data in headers for shape in etree.fromstring(data).iter("{*}textpath")]
+    return [shape.get("string") for shape in shapes if shape.get("string")]
 
 
 def highlighted(content: bytes) -> list[str]:

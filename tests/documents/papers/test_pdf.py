@@ -209,6 +209,27 @@ def test_a_libreoffice_that_makes_nothing_is_an_error_for_every_paper(
     assert [problem.file for problem in raised.value.problems] == [paper.name for paper in papers]
 
 
+@pytest.mark.posix
+@pytest.mark.parametrize(
+    ("said", "status"),
+    [
+        ("libmergedlo.so: failed to map segment from shared object", 127),
+        ("Error: Please verify input parameters... (SfxBaseModel::impl_store failed: 0x4c0c)", 0),
+        ("", 1),
+    ],
+    ids=["short of memory", "failed write", "silent"],
+)
+def test_libreoffices_own_failure_is_not_blamed_on_the_papers(
+    said: str, status: int, papers: tuple[Paper, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stands_in(tmp_path, monkeypatch, f"echo '{said}' >&2\nexit {status}")
+    with pytest.raises(InputError) as raised:
+        to_pdf(papers)
+    (problem,) = raised.value.problems
+    assert problem.message == f"LibreOffice sendiri gagal (status {status}): {said or 'tanpa pesan'}"
+    assert (problem.kode, problem.file) == ("pdf-gagal", None)
+
+
 def test_without_libreoffice_the_package_is_named(
     papers: tuple[Paper, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
