@@ -18,7 +18,7 @@ def template(same_path):
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
-    made = tmp_path_factory.mktemp("perender") / "kantor"
+    made = tmp_path_factory.mktemp("templat") / "kantor"
     assert main(["init", str(made)]) == 0
     shutil.copy(INPUTS / "uji.yaml", made / "isian")
     shutil.copy(INPUTS / "blankcmp.docx", made / "naskah/uji.docx")

@@ -21,8 +21,8 @@ CASE = {
     "isian": {"uji": {"tanggal": "2020-04-02"}},
 }
 HEAD = line("{{ nomor }} {{ kode_verifikasi }}")
-# Multiplication sends a template to docxtpl.
-BOTH_RENDERERS = pytest.mark.parametrize("more", ["", line("{{ pagu * 2 }}")], ids=["compiled", "docxtpl"])
+# A template that computes is rendered on a copy of its file; plain ones share theirs.
+PLAIN_AND_COMPUTING = pytest.mark.parametrize("more", ["", line("{{ pagu * 2 }}")], ids=["plain", "computing"])
 
 
 def issue(template, **case):

@@ -1,4 +1,4 @@
-"""Compiled templates against docxtpl itself, the oracle: the same parts for every template and case."""
+"""Our use of docxtpl against plain docxtpl, the oracle: the same parts for every template and case."""
 
 from __future__ import annotations
 

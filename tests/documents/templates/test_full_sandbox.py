@@ -1,4 +1,4 @@
-"""The bounds of the docxtpl renderer, tried in a thread as a server would meet them."""
+"""The bounds of the sandbox, tried in a thread as a server would meet them."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import struct
 import subprocess
 import sys
@@ -17,7 +18,7 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.linting import check_templates
-from pbj_rules.documents.ooxml.packing import Record, deflated, joined, pack
+from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
@@ -259,7 +260,7 @@ def test_xml_that_is_not_what_it_seems_is_refused(part: str, data: bytes, said: 
         (zipped([*BASE.items(), ("word/./x.xml", b"<x/>")]), "nama yang tidak wajar"),
         (zipped(BASE.items(), zipfile.ZIP_LZMA), "tidak dipakai Word"),
         (zipped(BASE.items(), zipfile.ZIP_BZIP2), "tidak dipakai Word"),
-        (pack(BASE).replace(b"PK\1\2\x14\x03\x14\0\0\x08", b"PK\1\2\x14\x03\x14\0\1\x08"), "tidak dipakai Word"),
+        (re.sub(rb"(?s)(?<=PK\x01\x02.{4})\x00", b"\1", pack(BASE)), "tidak dipakai Word"),  # the flag of encryption
         (pack(BASE)[:-40], "bukan berkas Word"),
         (bytes(byte ^ (64 if at % 97 == 0 else 0) for at, byte in enumerate(pack(BASE))), "bukan berkas Word"),
         (zipped([("x.xml", b"<x/>")]), "tidak memuat word/document.xml"),
@@ -302,15 +303,16 @@ def test_a_damaged_file_is_refused_in_words(content: bytes, said: str, tmp_path:
 # Builders of files that could take all time or memory, each run apart.
 def lying_bomb() -> bytes:
     """A gigabyte and a half in a member that says it holds a thousand bytes."""
-    squeezer = zlib.compressobj(9, zlib.DEFLATED, -15)
-    spaces = b" " * 10 * MEGABYTE
-    data = b"".join(squeezer.compress(spaces) for _ in range(150)) + squeezer.flush()
-    name = b"word/bom.xml"
-    check = zlib.crc32(b" " * 1_000)
-    head = struct.pack("<5H3L2H", 20, 0x800, 8, 0, 33, check, len(data), 1_000, len(name), 0)
-    directory = b"PK\1\2" + struct.pack("<H", 0x314) + head + struct.pack("<3HL", 0, 0, 0, 0)
-    bomb = Record(b"PK\3\4" + head + name + data, directory, name)
-    return joined([*(deflated(part, content) for part, content in BASE.items()), bomb])
+    made, spaces = io.BytesIO(pack(BASE)), b" " * 10 * MEGABYTE
+    with zipfile.ZipFile(made, "a", zipfile.ZIP_DEFLATED) as archive:
+        with archive.open("word/bom.xml", "w") as member:
+            for _ in range(150):
+                member.write(spaces)
+        bomb = archive.getinfo("word/bom.xml")
+    true = struct.pack("<3L", bomb.CRC, bomb.compress_size, bomb.file_size)
+    false = struct.pack("<3L", zlib.crc32(b" " * 1_000), bomb.compress_size, 1_000)
+    assert made.getvalue().count(true) == 2  # in its header and in the directory
+    return made.getvalue().replace(true, false)
 
 
 def body(text: str) -> Callable[[], bytes]:
@@ -337,7 +339,7 @@ REFUSED = {
     "loops in loops": body(loops("x")),
     "loops in loops around nothing": body(loops("")),
     "loops over the signs of a text": body(loops("x", over="teks")),
-    "loops in a template for docxtpl": body(loops("x{{ 1 if teks is even else 2 }}")),
+    "loops in a template that computes": body(loops("x{{ 1 if teks is even else 2 }}")),
     "a text that grows when it is listed": body(line("{{ teks" + " | rangkai" * 50 + " }}")),
     "a text that grows when it is joined": body(line("{{ teks | join(teks) | join(teks) | join(teks) }}")),
     "a text taken apart and joined again": body(line("{{ teks | list | join(teks) | list | join(teks) }}")),

@@ -11,7 +11,7 @@ from jinja2 import TemplateSyntaxError
 from packaging.requirements import Requirement
 from packaging.version import Version
 
-from pbj_rules.documents.templates.jinja import full_sandbox, sandbox
+from pbj_rules.documents.templates.jinja.sandbox import environment
 
 SETUP = Path(__file__).parents[3] / "setup.cfg"
 
@@ -27,11 +27,10 @@ def test_the_next_minor_release_is_not_allowed(library):
     assert f"{installed.major}.{installed.minor + 1}" not in allowed
 
 
-@pytest.mark.parametrize("module", [sandbox, full_sandbox])
-@pytest.mark.parametrize("method", ["parse", "from_string", "compile"])
-def test_jinja_reads_no_template_past_the_guard(module, method):
+@pytest.mark.parametrize("tag", ["{% include 'lain' %}", "{% import 'lain' as lain %}", "{% extends 'lain' %}"])
+def test_the_sandbox_reads_no_template_that_loads_another(tag):
     with pytest.raises(TemplateSyntaxError):
-        getattr(module._Environment(), method)("{% include 'lain' %}")
+        environment().read_tree(tag)
 
 
 def test_python_docx_saves_the_content_that_we_replace():

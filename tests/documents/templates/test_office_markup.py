@@ -21,7 +21,7 @@ from pbj_rules.documents.templates.opening import list_changes
 from tests.documents.forms.numbered_lists import NUMBERING, item
 from tests.documents.forms.printed_text import read_page, read_word
 from tests.documents.templates.markup import field
-from tests.documents.templates.preflight import BOTH_RENDERERS, CASE, HEAD, issue, refuse
+from tests.documents.templates.preflight import CASE, HEAD, PLAIN_AND_COMPUTING, issue, refuse
 from tests.documents.writing_word import BOLD, line, row, run, table, word_file
 
 FILES = Path(__file__).with_name("office_files")
@@ -44,13 +44,13 @@ def issue_and_compare(path):
     """Return the issued paper, which must verify and read like its sheet and its page."""
     paper, office = issue(path), Office.open(path.parents[1])
     assert office.verify(paper.content).putusan == "asli"
-    assert read_page(render_stored(paper.content)) == read_word(paper.content)
+    assert read_page(render_stored(paper.content)) == ["NASKAH CONTOH", *read_word(paper.content)]
     prepared = office.prepare(office.engine.read(CASE))
     assert read_page(prepared.form("uji").html) == read_word(prepared.render(only=["uji"])[0].content)
     return paper.content
 
 
-@BOTH_RENDERERS
+@PLAIN_AND_COMPUTING
 def test_reference_follows_its_bookmark(template, more):
     body = line(stale("REF n \\h \\* Upper")) + line("Paket ", bookmark("n", run("{{ nama_paket }}")))
     word_file(template, body + HEAD + more)

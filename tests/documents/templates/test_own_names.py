@@ -107,11 +107,8 @@ def test_a_hosts_letter_fails_on_an_unknown_name(name):
         render_as_host(f"{{{{ {name} }}}}")
 
 
-@pytest.mark.parametrize("renderer", ["otomatis", "docxtpl"])
-def test_an_offices_template_prints_the_same(folder, renderer):
+def test_an_offices_template_prints_the_same(folder):
     write_letter(folder / f"naskah/{ANNOUNCEMENT}.docx", *PRINTED)
-    with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
-        profile.write(f"\nperender: {renderer}\n")
     office = Office.open(folder)
     (draft,) = office.render(load_tender(), only=[ANNOUNCEMENT])
     assert read_lines(docx.Document(io.BytesIO(draft.content))) == list(PRINTED.values())

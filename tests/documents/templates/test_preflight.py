@@ -13,13 +13,13 @@ from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.ooxml.structure import find_faults
 from tests.documents.reading_word import whole_text
 from tests.documents.tampering import edited
-from tests.documents.templates.preflight import BOTH_RENDERERS, FILES, HEAD, issue, refuse
+from tests.documents.templates.preflight import FILES, HEAD, PLAIN_AND_COMPUTING, issue, refuse
 from tests.documents.writing_word import cell, line, relations, row, table, word_file, word_parts
 
 NO_ROWS = table(row("{%tr if pagu == 1 %}"), row("a", "b"), row("{%tr endif %}"))
 
 
-@BOTH_RENDERERS
+@PLAIN_AND_COMPUTING
 def test_refusal_uses_no_number(template, more):
     word_file(template, HEAD + more + line("{%p if pagu %} penting") + line("{%p endif %}"))
     assert "akan hilang" in refuse(template)
@@ -49,7 +49,7 @@ def test_emptied_cell_keeps_a_paragraph(template):
     assert [len(one.findall(w("p"))) for one in body.iter(w("tc"))] == [1, 1]
 
 
-@BOTH_RENDERERS
+@PLAIN_AND_COMPUTING
 def test_emptied_tables_are_dropped(template, more):
     nested = table(row("x", cell(NO_ROWS, "{%p if pagu == 1 %}", "y", "{%p endif %}")))
     word_file(template, NO_ROWS + HEAD + nested + more)
