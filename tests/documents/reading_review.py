@@ -21,7 +21,7 @@ from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.clean_copy import paper_under_review
 from pbj_rules.review.approval.reviewing import Review
 from pbj_rules.review.verification.by_case import CaseReference
-from tests.documents.reading_word import W, body_of, parts_of, text_of
+from tests.documents.reading_word import MARK_HEADER, W, body_of, parts_of, text_of
 from tests.support.internals import open_with_profile
 
 _PRINTED = [f"{W}{name}" for name in ("t", "br", "tab", "drawing", "fldChar", "instrText")]
@@ -107,7 +107,7 @@ def printed(content: bytes) -> tuple[Any, list[tuple[str, bytes]]]:
     signs: list[tuple[str, bytes]] = []
     body = body_of(content)
     related = Package(parts_of(content)).related(BODY).items()
-    drafts = [relation for relation, (_, part) in related if part == "word/header-draf.xml"]
+    drafts = [relation for relation, (_, part) in related if part == MARK_HEADER]
     for header in [one for one in body.iter(f"{W}headerReference") if one.get(f"{{{R}}}id") in drafts]:
         header.getparent().remove(header)  # the watermark's
     for node in body.iter(f"{W}p", *_PRINTED):
@@ -116,7 +116,8 @@ def printed(content: bytes) -> tuple[Any, list[tuple[str, bytes]]]:
         said = node.text or "" if node.tag == f"{W}t" else [node.tag]
         style = b"" if look is None else etree.tostring(look, method="c14n", exclusive=True)
         signs += [(sign, style) for sign in said]
-    return paper_under_review(open_paper(content)).pages, signs
+    pages = paper_under_review(open_paper(content)).pages
+    return [page for page in pages if page.words], signs  # a header with the watermark alone has none
 
 
 def make_reference(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> CaseReference:

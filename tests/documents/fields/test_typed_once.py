@@ -21,8 +21,8 @@ from tests.support.trials import subset
 SAMPLES: Final = samples_directory() / "proses-utama"
 # What is typed of a complete sample, and how many values that may be.
 TYPED: Final = {
-    "seleksi-yang-diketik": ("pengadaan-lengkap-konsultansi", 173),  # three are the results of the bids
-    "tender-yang-diketik": ("pengadaan-lengkap-barang", 172),  # two are dates of the supplier's letters
+    "seleksi-yang-diketik": ("pengadaan-lengkap-konsultansi", 174),  # one is the law, three are the bids' results
+    "tender-yang-diketik": ("pengadaan-lengkap-barang", 173),  # one is the law, two are the supplier's dates
 }
 # What is asked instead of guessed, and is counted apart: the kind of purchase, the winner's PKP status, the handover.
 ANSWERS: Final = re.compile(r"isian\.belanja\.jenis|penyedia\[\d+\]\.pkp|isian\.bast\.tanggal")

@@ -37,7 +37,7 @@ def box(text):
 @pytest.mark.parametrize("name", subset(CASES, COVERING))
 def test_issued_papers(name, render):
     for paper in render(full_case(name), final=True):
-        assert read_page(render_stored(paper.content)) == read_word(paper.content), paper.id
+        assert read_page(render_stored(paper.content)) == ["NASKAH CONTOH", *read_word(paper.content)], paper.id
 
 
 @pytest.mark.parametrize(

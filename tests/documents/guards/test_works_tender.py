@@ -46,7 +46,11 @@ isian:
 OWN_PROFILE = load_yaml(PROFILE) | {"perangkat_daerah": [{"nama": UNIT, "kop": {"nama": "DINAS PU"}}]}
 # What is set in the profile, and the finding with its place.
 PROFILE_SLIPS = [
-    ({"perangkat_daerah[1].alias": ["None"]}, EMPTY_TEXT, f"perangkat_daerah.{UNIT}.alias[1]"),
+    (
+        {"perangkat_daerah[1].alias": ["None"], "nomor.pola": "{urut}/{perangkat_daerah}/{tahun}"},
+        EMPTY_TEXT,
+        f"perangkat_daerah.{UNIT}.alias[1]",
+    ),
     (
         {"perangkat_daerah[1].alias": ["null"], "nomor.pola": "{urut}-{unit}-{tahun}"},
         EMPTY_TEXT,

@@ -9,6 +9,7 @@ from typing import Any
 
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.watermarks import DRAFT, add_watermark, copy_header_references
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.review.approval.parts import commented, first_number
 from pbj_rules.review.approval.placing import placed
@@ -28,9 +29,10 @@ def ordinary_and_draft(path: Path, context: dict[str, Any] = CONTEXT) -> tuple[b
     """The paper of a template, and its review draft with a comment for each anchor."""
     paper = (template := compile_template(path)).pack(template.render(context))
     parts = unpack(io.BytesIO(paper))
+    parts |= add_watermark(parts, DRAFT)
     printouts = template.printouts(first := first_number(parts))
     xml, anchors = placed(template.render(context, printouts)[BODY].decode("utf-8"), printouts[BODY])
-    parts[BODY] = xml.encode("utf-8")
+    parts[BODY] = copy_header_references(parts[BODY], xml.encode("utf-8"))
     return paper, pack(commented(parts, [[anchor.words] for anchor in anchors], first, DAY))
 
 

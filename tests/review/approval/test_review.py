@@ -33,7 +33,7 @@ from tests.documents.reading_review import (
     printed,
     reviewed,
 )
-from tests.documents.reading_word import W, parts_of, text_of, whole_text
+from tests.documents.reading_word import W, list_watermarks, parts_of, text_of, whole_text
 from tests.documents.validators import faults
 from tests.review.approval.drafts import EVERY, LOCAL
 
@@ -264,8 +264,7 @@ def test_a_paper_that_no_row_names_says_so(engine: Engine, office: Profile) -> N
 def test_the_watermark_stands_behind_every_page(engine: Engine, office: Profile) -> None:
     _, review = review_of(engine, office, full_case("tender"), "bapp")
     parts = parts_of(review.draft.content)
-    assert b'string="DRAF"' in parts["word/header-draf.xml"]
-    assert b"DRAF" not in b"".join(parts_of(review.paper.content).values())
+    assert list_watermarks(review.draft.content) == list_watermarks(review.paper.content) == ["KONSEP"]
     kinds = re.findall(rb'<w:headerReference [^>]*w:type="(\w+)"', parts["word/document.xml"])
     assert sorted(kinds) == [b"default", b"even", b"first"]
 

@@ -10,7 +10,7 @@ from lxml import etree
 
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_review import comments_of, printed
-from tests.documents.reading_word import W, parts_of
+from tests.documents.reading_word import MARK_HEADER, W, parts_of
 from tests.documents.templates.markup import ROW, SKELETON, TABLE, line
 from tests.documents.validators import faults
 from tests.review.approval.edited_templates import TITLE, ordinary_and_draft
@@ -118,9 +118,9 @@ def test_every_page_of_every_section_has_the_watermark_and_its_own_header(
     own = header_of_each_page(paper) or [{}]
     for shown, before in zip(sections, own, strict=True):
         for kind in ("default", "first", "even"):
-            assert held[shown[kind]].count(b'string="DRAF"') == 1
+            assert held[shown[kind]].count(b'string="KONSEP"') == 1
             # What the paper shows there is still shown.
-            assert shown[kind] == before.get(kind, "word/header-draf.xml")
+            assert shown[kind] == before.get(kind, MARK_HEADER)
 
 
 @pytest.mark.parametrize(("body", "parts"), SECTIONS.values(), ids=SECTIONS)

@@ -37,6 +37,8 @@ from tests.support.internals import give_no_number, issue_in_transaction, open_w
 from tests.support.trials import sizes, subset
 
 Made = Callable[..., tuple[tuple[Paper, ...], CaseReference]]
+IS_DRAFT = "ini konsep yang belum terbit"
+IS_SAMPLE = "ini naskah contoh, dengan kop kantor contoh"
 
 
 @pytest.fixture(scope="module")
@@ -86,7 +88,7 @@ def test_a_paper_of_the_case_is_proven(given: dict[str, Any], made: Made) -> Non
     assert papers
     for paper in papers:
         found = verify_paper(paper.content, case)
-        assert (found.putusan, found.terbukti, found.alasan) == ("asli", True, ())
+        assert (found.putusan, found.terbukti, found.alasan) == ("asli", True, (IS_DRAFT,))
 
 
 @sizes("name", "auditor", "tender")
@@ -190,9 +192,10 @@ def test_numbers_of_a_register_come_from_it_or_are_read_off_the_paper(name: str,
     for paper in papers:
         found = verify_paper(paper.content, case)
         assert (found.putusan, found.terbukti) == ("asli", True), (paper.id, found.alasan)
-        assert all("nomor urut 3" in reason and "tidak ikut terbukti" in reason for reason in found.alasan)
+        assert found.alasan[0] == IS_SAMPLE
+        assert all("nomor urut 3" in reason and "tidak ikut terbukti" in reason for reason in found.alasan[1:])
         proven = verify_paper(paper.content, known)
-        assert (proven.putusan, proven.terbukti, proven.alasan) == ("asli", True, ())
+        assert (proven.putusan, proven.terbukti, proven.alasan) == ("asli", True, (IS_SAMPLE,))
 
 
 def test_a_pattern_may_name_the_running_number_twice(made: Made, office: Profile, store: Store) -> None:
@@ -210,7 +213,7 @@ def test_a_forged_number_stands_against_all_but_the_register(made: Made, store: 
     forged = sealed_anew(edited(bapp_of(papers), BODY, "027/1/BAPP", "027/7/BAPP"))
     read = verify_paper(forged, case)
     assert read.terbukti
-    assert "nomor urut 7" in read.alasan[0]
+    assert "nomor urut 7" in read.alasan[1]
     known = evolve(case, register={given.letter: str(given.number) for given in store.numbers()})
     found = verify_paper(forged, known)
     assert (found.putusan, found.terbukti) == ("berubah", False)
@@ -260,7 +263,7 @@ def test_a_file_without_a_seal_is_not_looked_for_in_the_case(made: Made) -> None
         '<w:p><w:r><w:t xml:space="preserve">{% set x = 1 %}</w:t></w:r></w:p>',
         '<w:p><w:fldSimple w:instr="DATE"><w:r><w:t>1 Mei</w:t></w:r></w:fldSimple><w:r><w:cr/></w:r></w:p>',
     ],
-    ids=("that docxtpl renders", "whose words the fast reader cannot read"),
+    ids=("that sets a name", "with more than plain text"),
 )
 def test_a_paper_is_proven_whose_template_is_one(added: str, made: Made, office: Profile, tmp_path: Path) -> None:
     folder = tmp_path / "templat"

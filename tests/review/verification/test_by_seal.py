@@ -48,7 +48,7 @@ def test_every_paper_is_what_was_rendered(name: str, render: Render, office: Pro
         for paper in render(full_case(name), by=by):
             found = verify_paper(paper.content)
             assert (found.putusan, found.naskah, found.kode) == ("asli", paper.id, paper.kode)
-            assert (found.terbukti, found.alasan) == (None, ())
+            assert (found.terbukti, found.alasan) == (None, ("ini konsep yang belum terbit",))
 
 
 def test_a_draft_with_blanks_is_what_was_rendered_too(render: Render) -> None:

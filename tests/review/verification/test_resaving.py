@@ -13,33 +13,36 @@ from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import have_same_words, list_digests
 from pbj_rules.documents.ooxml.wording import likeness
-from pbj_rules.review.approval.parts import COMMENTS, WATERMARK
+from pbj_rules.review.approval.parts import COMMENTS
 from pbj_rules.review.filing.keeping import free_name
+from tests.documents.reading_word import MARK_HEADER
 
 FILES = Path(__file__).parent / "resaved"
-TEXT_BOX = "<w:drawing><w:txbxContent><w:p><w:r><w:t>DRAF</w:t></w:r></w:p></w:txbxContent></w:drawing>"
+TEXT_BOX = "<w:drawing><w:txbxContent><w:p><w:r><w:t>KONSEP</w:t></w:r></w:p></w:txbxContent></w:drawing>"
 HIDDEN_STYLE = '<w:style w:styleId="z-TopofForm"><w:rPr><w:vanish/></w:rPr></w:style>'
 
 
 @pytest.mark.parametrize(
     ("part", "old", "new", "verdict"),
     [
-        (WATERMARK, "<w:pict>.*</w:pict>", r"\g<0>\g<0>", "tulisan-sama"),
-        (WATERMARK, "<w:r>.*</w:r>", r"\g<0>\g<0>", "tulisan-sama"),
-        (WATERMARK, "<w:pict>.*</w:pict>", TEXT_BOX, "tulisan-sama"),
-        (WATERMARK, "<w:p>.*</w:p>", "<w:p/>", "tulisan-sama"),
+        (MARK_HEADER, "<w:pict.*</w:pict>", r"\g<0>\g<0>", "tulisan-sama"),
+        (MARK_HEADER, "<w:r>.*</w:r>", r"\g<0>\g<0>", "tulisan-sama"),
+        (MARK_HEADER, "<w:pict.*</w:pict>", TEXT_BOX, "tulisan-sama"),
+        (MARK_HEADER, "<w:p>.*</w:p>", "<w:p/>", "tulisan-sama"),
         (BODY, "(?<=<w:body>)|(?=<w:sectPr)", "<w:p/>", "tulisan-sama"),
         (COMMENTS, '"pbj-rules"', '"Author"', "tulisan-sama"),
         (BODY, "</w:p>", '<w:r><w:t xml:space="preserve">  </w:t></w:r></w:p>', "tulisan-sama"),
         ("word/styles.xml", "(?=</w:styles>)", HIDDEN_STYLE, "tulisan-sama"),
         ("word/styles.xml", "(?=</w:styles>)", HIDDEN_STYLE.replace("z-TopofForm", "Isi"), "berubah"),
-        (WATERMARK, "</w:pict>", "</w:pict><w:t>Disetujui</w:t>", "berubah"),
-        (WATERMARK, 'string="DRAF"', 'string="SAH"', "berubah"),
+        (MARK_HEADER, "</w:pict>", "</w:pict><w:t>Disetujui</w:t>", "berubah"),
+        (MARK_HEADER, 'string="KONSEP"', 'string="SAH"', "berubah"),
     ],
 )
 def test_saved_draft(draft, part, old, new, verdict):
     parts = unpack(draft)
-    parts[part] = re.sub(old, new, parts[part].decode()).encode()
+    saved, count = re.subn(old, new, parts[part].decode())
+    assert count
+    parts[part] = saved.encode()
     assert verify_paper(pack(parts)).putusan == verdict
 
 

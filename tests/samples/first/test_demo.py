@@ -46,7 +46,7 @@ INVITED = {
     ),
     "listed-npwp": (
         "daftar-hitam-bersih",
-        [(r"00\.999\.111\.2", "00.222.333.4")],
+        [(r"00\.999\.111\.2", "00.222.333.4"), ("CV Contoh Sembilan", "CV Contoh Dua")],
         ["daftar-hitam = masuk", "registration is refused"],
         "00.222.333.4-735.000 masuk dalam daftar hitam",
     ),

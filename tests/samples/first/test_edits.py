@@ -129,7 +129,12 @@ def test_the_oracle_notices_papers_that_ignore_an_edit(name, values):
 HINTS = [
     ("audit-30-hari", "2020-09-21", {"09-14, user_id": "09-21, user_id"}, "sampai dengan 21 Oktober 2020"),
     ("audit-sesuai-surat-tugas", "hapus baris", {"  masa_audit_selesai.*": ""}, "sampai dengan 14 Oktober 2020"),
-    ("daftar-hitam-bersih", "`npwp`", {"00.999.111.2": "00.222.333.4"}, "tidak dapat dilanjutkan"),
+    (
+        "daftar-hitam-bersih",
+        "`nama` dan `npwp`",
+        {"00.999.111.2": "00.222.333.4", "Contoh Sembilan": "Contoh Dua"},
+        "tidak dapat dilanjutkan",
+    ),
     ("daftar-hitam-ditolak", "2020-09-20", {"2021-03-31": "2020-09-20"}, "tidak masuk dalam daftar hitam"),
     (
         "kuorum-gagal",
