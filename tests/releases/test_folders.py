@@ -175,7 +175,7 @@ def test_copied_checks_are_corrected(second):
 def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     office = shutil.copytree(HERE / "0be4d61" / "kantor", second / "kantor")
     assert main(["upgrade", str(office)]) == 0
-    assert "1 berkas ditulis" in capsys.readouterr().out
+    assert "2 berkas ditulis" in capsys.readouterr().out
     unedited = "penyerahan-ke-pa.docx"
     assert (office / "naskah" / unedited).read_bytes() == (templates_directory() / unedited).read_bytes()
     shutil.rmtree(next(second.glob("kantor.sebelum-*")))

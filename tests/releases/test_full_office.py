@@ -219,8 +219,9 @@ def test_correcting_a_contract_asks_before_its_terms_are_replaced(home):
     desk = open_desk(home / "kantor", LATER)
     desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik", others=())
     shown = desk.paper_sets.preview(PAID_ORDER, ["spk"])
-    assert [(doubt.kind, doubt.takes_tick) for doubt in shown.questions] == [("syarat-kontrak", False)]
-    (corrected,) = issue_asked(desk, PAID_ORDER, ["spk"], "syarat-kontrak", who=WHO)
+    kinds = ["syarat-kontrak", "daftar-hitam-berbeda"]  # its firm's name or NPWP is also that of a listed firm
+    assert [(doubt.kind, doubt.takes_tick) for doubt in shown.questions] == [(kind, False) for kind in kinds]
+    (corrected,) = issue_asked(desk, PAID_ORDER, ["spk"], *kinds, who=WHO)
     assert "mengganti syarat umum" in corrected.catatan
     desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik lagi", others=())
     assert "syarat umum" not in desk.issue(PAID_ORDER, WHO, "spk").catatan
