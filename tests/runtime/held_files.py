@@ -121,8 +121,8 @@ class HeldFileTests:
     def test_batch_leaves_an_open_result_alone(self, hold, tmp_path, capsys):
         Path("kasus").mkdir()
         shutil.copyfile(CASE, "kasus/a.yaml")
-        (result,) = make_files(tmp_path, "hasil.jsonl")
-        before, close = read_tree(tmp_path), hold(result)
+        assert main(["batch", "kasus", "--out", "hasil.jsonl", "--proses", "1"]) == 0
+        before, close = read_tree(tmp_path), hold(tmp_path / "hasil.jsonl")
         assert main(["batch", "kasus", "--out", "hasil.jsonl", "--proses", "1"]) == 2
         assert "hasil.jsonl: berkas sedang dibuka" in capsys.readouterr().err
         assert read_tree(tmp_path) == before

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import JSON, Column, Integer, LargeBinary, Table, select
 
-from pbj_rules import Desk, InputError, Office, back_up, restore
+from pbj_rules import Desk, InputError, Office, OfficeError, back_up, restore
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
@@ -20,10 +20,12 @@ from pbj_rules.office.model import get_parts
 from pbj_rules.store import Store
 from pbj_rules.store.tables import TABLES
 from tests.store.letters import letter, numbers_in, take, unnumbered
+from tests.support.answering import issue_answering, refuse
 
 OWN = (
     *("profil.yaml", "daftar-hitam.json", "definisi.yaml", "impor.yaml", "isian.yaml", "dasar.json", "wewenang.yaml"),
     *("naskah/dinas/surat é.docx", "blok/tanda_tangan(pejabat).docx", "isian/bapp.yaml", "aturan/naskah.txt"),
+    "naskah/bapp.docx.lama-1",
 )
 
 
@@ -59,13 +61,14 @@ def execute(statement, *values):
 
 @pytest.mark.parametrize("initialised", [False, True])
 def test_office_files_come_back(initialised):
+    office = Office.open("k")
     for name in OWN:
         write(f"k/{name}", name.encode())
     shutil.copy("k/logo.png", "k/lambang")
     expected = read_files("k")
     for stray in (".env", "compose.yaml", "naskah/simpanan.json"):
         write(f"k/{stray}", b"sandi-rahasia")
-    saved = back_up(Office.open("k"), "b")
+    saved = back_up(office, "b")
     assert "compose.yaml" in saved.notes[0]
     assert b"sandi-rahasia" not in Path("b").read_bytes()
     if initialised:
@@ -90,9 +93,30 @@ def test_office_remembers_its_store_and_a_backup_does_not(address, capsys):
     assert len(Store(address).numbers()) == 3
 
 
-def test_switching_to_an_emptier_store_warns():
+def test_switching_to_an_emptier_store_is_refused():
     Store("lain").create()
-    assert "dapat terulang" in remember_store(Path("k"), Store("lain"))[-1]
+    (problem,) = refuse(lambda: remember_store(Path("k"), Store("lain")))
+    assert problem.kode == "simpanan-tertinggal"
+    assert take(Office.open("k").store, letter("kedua")) == ["2"]
+
+
+def test_a_store_that_was_left_behind_gives_no_number(address):
+    def issue(case):
+        return Office.open("k").render(case, only=["bapp"], final=True)
+
+    case = unnumbered("tender", "paket-1")
+    assert main(["backup", "a", "--kantor", "k"]) == 0
+    assert main(["restore", "a", "--kantor", "k", "--database", address]) == 0
+    Path("k/simpanan.json").unlink()
+    with pytest.raises(OfficeError) as refused:
+        issue(case)
+    assert [problem.kode for problem in refused.value.problems] == ["simpanan-sudah-pindah"]
+    assert numbers_in(Office.open("k").store) == [("pertama", "bapp", 1)]
+
+    assert main(["backup", "b", "--kantor", "k"]) == 0  # the way back, if the new store is lost
+    assert main(["restore", "b", "--kantor", "k", "--database", "ketiga.sqlite"]) == 0
+    (paper,) = issue_answering(case, issue)
+    assert paper.nomor.startswith("027/2/")
 
 
 @pytest.mark.parametrize("content", [b"", b"[]", b'{"alamat": 1}', b'{"alamat": "postgresql://a:rahasia@'])
@@ -117,9 +141,10 @@ def test_lost_store_is_restored_without_overwriting_edits():
     with pytest.raises(InputError, match="tidak ditemukan"):
         take(Office.open("k").store, letter("kedua"))
     old = Path("k/profil.yaml").read_bytes()
-    write("k/profil.yaml", b"baru")
+    edited = old + b"# baru\n"
+    write("k/profil.yaml", edited)
     assert "profil.yaml" in restore("b", "k").notes[0]
-    assert (Path("k/profil.yaml").read_bytes(), Path("k/dari-cadangan/profil.yaml").read_bytes()) == (b"baru", old)
+    assert (Path("k/profil.yaml").read_bytes(), Path("k/dari-cadangan/profil.yaml").read_bytes()) == (edited, old)
     assert take(Office.open("k").store, letter("kedua")) == ["2"]
 
 
@@ -190,6 +215,9 @@ def test_earlier_backup_with_a_damaged_paper_is_refused():
 def test_run_remembers_a_database_but_not_another_file(address):
     write("kasus.json", json.dumps(unnumbered("tender", "paket-1"), default=str).encode())
     arguments = ["kasus.json", "--final", "--only", "bapp", "--out", "o", "--kantor", "k", "--register", address]
+    if "://" in address:
+        assert main(["run", *arguments]) == 2  # it lacks the office's number
+        Path("k/berkas.sqlite").unlink()
     assert main(["run", *arguments]) == 0
     assert (Office.open("k").store.name == Store(address).name) == ("://" in address)
 

@@ -41,7 +41,7 @@ def issue(store: Store, finally_rendered: Render) -> Any:
 
 def fetch(store: Store, case: dict[str, Any]) -> Paper:
     """Ask for the first paper without issuing it."""
-    (paper,) = Office.open(register=store.address).render(case, only=["bapp"])
+    (paper,) = Office.open(register=store.address).prepare(case).render(["bapp"])
     return paper
 
 

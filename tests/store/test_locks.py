@@ -10,11 +10,14 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.errors import DuplicatePackageError, InputError
+from pbj_rules.errors import DuplicatePackageError, InputError, StoreUnavailableError
 from pbj_rules.office.model import get_parts
+from pbj_rules.store import Store
 from pbj_rules.store.locks import run_issue
 from pbj_rules.store.package_list.listing import Filter
 from pbj_rules.store.package_list.totals import Total
+from pbj_rules.store.tables import TABLES
+from tests.store.letters import take
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 FIRM = {"nama": "CV Baru", "npwp": "01.234.567.8-901.000"}
@@ -176,3 +179,21 @@ def test_one_process_claims_a_task(store):
         assert (first, second, other) == (True, False, True)
     with store.claim("a") as later:
         assert later
+
+
+@pytest.mark.parametrize("use", ["writer", "reader", "turn"])
+def test_a_lock_on_the_tables_is_not_waited_for_beyond_the_timeout(address, pool, use):
+    import psycopg
+
+    store = Store(address, timeout=0.2)
+    take(store, letter("a"))
+    calls = {
+        "writer": lambda: take(store, letter("b")),
+        "reader": store.numbers,
+        "turn": lambda: store.require_turn(0.2),
+    }
+    with psycopg.connect(address) as other:
+        other.execute(f"LOCK TABLE {', '.join(TABLES.tables)}")
+        with pytest.raises(StoreUnavailableError, match="sedang dipakai proses lain"):
+            pool.submit(calls[use]).result(60)
+    assert take(store, letter("c")) == ["2"]

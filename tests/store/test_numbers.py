@@ -401,14 +401,17 @@ def test_an_integrator_may_know_whose_a_typed_number_is(finally_rendered: Render
         finally_rendered(case, Agenda(held_by=letter("lama")))
 
 
-@pytest.mark.parametrize("answer", [None, ""])
-def test_a_source_without_a_number_leaves_it_missing(answer: str | None, finally_rendered: Render) -> None:
-    agenda = Agenda(answer)
+def test_a_source_without_a_number_leaves_it_missing(finally_rendered: Render) -> None:
+    agenda = Agenda(None)
     with pytest.raises(InputError, match=r"isian\.bapp\.nomor"):
         finally_rendered(unnumbered("tender", "paket-1"), agenda)
     assert agenda.ended == "gagal"
 
 
-def test_a_number_that_cannot_be_printed_is_refused(finally_rendered: Render) -> None:
-    with pytest.raises(InputError, match=r"isian\.bapp\.nomor: teks memuat karakter"):
-        finally_rendered(unnumbered("tender", "paket-1"), Agenda("1\x07"))
+@pytest.mark.parametrize("answer", ["", "1\x07"], ids=repr)
+def test_a_source_must_give_a_running_number(answer: str, finally_rendered: Render) -> None:
+    agenda = Agenda(answer)
+    with pytest.raises(InputError) as refused:
+        finally_rendered(unnumbered("tender", "paket-1"), agenda)
+    assert {(problem.kode, problem.path) for problem in refused.value.problems} == {("argumen-salah", "numbers")}
+    assert agenda.ended == "gagal"

@@ -1,6 +1,7 @@
 """A seeded random mix of office work: issued papers, decisions and numbers must survive all of it."""
 
 import random
+import re
 from collections import Counter
 from contextlib import ExitStack
 from datetime import UTC, datetime
@@ -18,7 +19,13 @@ from tests.app.rule_edits import BROKEN, WHO, extend_template, open_desk, set_ru
 from tests.support.answering import issue_stored
 from tests.support.trials import subset
 
-CASE = yaml.safe_load((Path(__file__).parents[1] / "releases/kasus.yaml").read_text(encoding="utf-8"))
+
+def rename_officials(file):
+    """Return a file's text without the example's officials, who sign nothing under an office's own letterhead."""
+    return re.sub(r"\bNama ([\w ]+) Contoh", r"\1 Uji", file.read_text(encoding="utf-8"))
+
+
+CASE = yaml.safe_load(rename_officials(Path(__file__).parents[1] / "releases/kasus.yaml"))
 NOW = datetime(2020, 7, 1, tzinfo=UTC)  # after the last paper of the case
 NEW_QUESTION = {
     "fakta.yaml": "fakta: [{id: izin, judul: Izin Sekda, tipe: ya-tidak, pertanyaan: 'Diizinkan?'}]",
@@ -58,6 +65,8 @@ class OfficeLife:
         self.home, self.databases, self.random, self.serial = home, databases, random.Random(seed), count(1)
         self.folder, self.rules = home / "kantor", {}
         write_office(self.folder)
+        profile = self.folder / "profil.yaml"
+        profile.write_text(rename_officials(profile), encoding="utf-8")
         self.desk = evolve(open_desk(self.folder, next(databases)), now=lambda: NOW)
         self.unit_names = [CASE["paket"]["perangkat_daerah"]]
         self.decided, self.issued = {}, {}

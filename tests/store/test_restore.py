@@ -18,6 +18,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office import backup
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.model import get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.series import continue_series
 from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
@@ -55,7 +56,7 @@ def kill_at(step, work):
     """Run work in a child that is killed when it reaches a function of `backup`."""
     if not (child := os.fork()):
         try:
-            setattr(backup, step, lambda *_: os.kill(os.getpid(), signal.SIGKILL))
+            setattr(backup, step, lambda *_, **__: os.kill(os.getpid(), signal.SIGKILL))
             work()
         finally:
             os._exit(0)
@@ -135,7 +136,7 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     printed = capsys.readouterr().out
     for line in (
         f"{made:%Y-%m-%dT%H:%M}",
-        "2020, Kantor, bapp: 1",
+        "2020, semua unit, bapp: 1",
         "sari (Sari): ppk; aktif; 1 kunci",
         "berlaku sampai",
     ):
@@ -267,8 +268,9 @@ def test_a_broken_profile_fails_the_health_check_and_displaces_no_backup(office)
     with Path("k/profil.yaml").open("a") as profile:
         profile.write("kop: [rusak")
     assert client.get("/api/sehat").status_code == 503
-    _, inventory = backup.back_up_rotating(get_parts(Office.open("k")), Path("harian"), 1)
+    _, inventory = backup.back_up_rotating(OfficeParts(Path("k")), Path("harian"), 1)
     assert (good.exists(), "bermasalah" in inventory.notes[-2]) == (True, True)
+    assert main(["backup", "b", "--kantor", "k"]) == 0
 
 
 def test_a_frozen_store_fails_the_health_check_with_one_thread(monkeypatch):

@@ -20,6 +20,7 @@ from pbj_rules.store.counting.case_numbers import CaseNumbers
 from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.office.series import HEALTH, take_next
 from tests.office.stores import NOW
+from tests.support.answering import ANSWER, refuse
 from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
 from tests.support.trials import subset
 
@@ -140,11 +141,10 @@ def report_next(office):
     return max((series.berikut for series in report_series(get_parts(office)).deret), default=1)
 
 
-def test_a_host_that_counts_each_kind_apart_is_warned(folder):
+def test_a_host_that_counts_each_kind_apart_is_refused(folder):
     prepared = open_with(folder, ONE_BOOK).prepare(TENDER, issued=[], numbers=lambda *_: 1)
-    first, second = prepared.render(["laporan-reviu-spek-rab", "hps"], final=True)
-    assert "nomor-ganda" not in [warning.kode for warning in first.peringatan]
-    assert "nomor-ganda" in [warning.kode for warning in second.peringatan]
+    (problem,) = refuse(lambda: prepared.render(["laporan-reviu-spek-rab", "hps"], final=True))
+    assert (problem.kode, problem.path) == ("nomor-sudah-dipakai", "numbers")
 
 
 def test_the_upgrade_lists_what_was_given_twice(folder, monkeypatch, capsys):
@@ -152,7 +152,9 @@ def test_the_upgrade_lists_what_was_given_twice(folder, monkeypatch, capsys):
     office, day = open_with(folder, ONE_BOOK), date(2026, 3, 2)
     with monkeypatch.context() as patch:
         patch.setattr(CaseNumbers, "begin", lambda *_: None)  # as 0.8.0 counted
-        issue_notes(office, "lama", list(NOTES), day)
+        questions = refuse(lambda: issue_notes(office, "lama", list(NOTES), day))
+        reasons = {problem.path.removeprefix("alasan."): ANSWER for problem in questions}
+        issue_notes(office, "lama", list(NOTES), day, reasons=reasons)
     assert main(["upgrade", str(folder)]) == 0
     (note,) = [line for line in capsys.readouterr().out.splitlines() if "nomor ganda" in line]
     assert note.count("000.3/1/2026 (kasus lama)") == 3
