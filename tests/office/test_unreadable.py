@@ -119,7 +119,7 @@ def test_folder_lost_between_two_parts(folder):
     office, desk = Office.open(folder), Desk.open(folder)
     assert office.engine.evaluate(CASE).status == "gagal"  # rules that it never had are the shipped ones
     shutil.rmtree(folder)
-    for use in (lambda: office.profile, lambda: office.store, desk.office):
+    for use in (lambda: office.render(CASE), lambda: office.store, desk.office):
         with pytest.raises(OfficeError, match="folder kantor tidak ada"):
             use()
 

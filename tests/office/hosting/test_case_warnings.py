@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules import Desk, Office, with_values
 from pbj_rules.runtime.resources import rules_directory
+from tests.app.questions import issue_confirming
 from tests.office.hosting.cases import (
     ACCOUNT,
     APPLICANT,
@@ -25,7 +26,7 @@ from tests.office.hosting.cases import (
     render_by_id,
 )
 from tests.samples.first.edits import FOLDER, SAMPLES
-from tests.support.answering import plan_answers, refuse
+from tests.support.answering import UNCONFIRMED, issue_answering, plan_answers, refuse
 
 WHO = "Staf"
 # What a list says about itself, and words of the warning that this draws.
@@ -50,7 +51,12 @@ SMALL_PURCHASE = {
     },
 }
 
+CHANGED = "daftar-hitam-berubah"  # the only gap that stops a final paper
+
 drafts_and_finals = pytest.mark.parametrize("final", [False, True])
+gaps_that_render = pytest.mark.parametrize(
+    ("code", "final"), [(code, final) for code in GAPS for final in (False, True) if (code, final) != (CHANGED, True)]
+)
 
 
 def add_gap(case, code):
@@ -63,33 +69,47 @@ def clear_applicant(code):
     return {**add_gap(APPLICANT, code), "fakta": {"masuk_daftar_hitam": False}}
 
 
+def render_answered(case, only=None, final=False):
+    return issue_answering(case, lambda answered: render_by_id(prepare_hosted(answered), only, final))
+
+
 def list_blacklist_codes(paper):
     return [code for code in list_codes(paper) if code.startswith("daftar-hitam")]
 
 
-@drafts_and_finals
-@pytest.mark.parametrize("code", GAPS)
+@gaps_that_render
 def test_a_gap_in_the_blacklist_reaches_the_papers_that_choose_a_firm(code, final):
     prepared = prepare_hosted(add_gap(TENDER, code))
-    papers = render_by_id(prepared, final=final)
+    papers = render_answered(add_gap(TENDER, code), final=final)
     for name in CHOOSING:
         warning = get_warning(papers[name], code)
         assert GAPS[code][1] in warning.pesan
         assert warning.pesan in prepared.result.peringatan
-        assert warning.tempat == ("daftar_hitam",)
+        assert warning.tempat[0] == "daftar_hitam"
 
 
 @drafts_and_finals
 @pytest.mark.parametrize("name", ["pengumuman-tender", "bapp"])
 def test_it_does_not_reach_the_papers_before_the_bids(name, final):
-    prepared = prepare_hosted(add_gap(TENDER, "daftar-hitam-usang"))
-    assert list_blacklist_codes(render_by_id(prepared, final=final)[name]) == []
+    papers = render_answered(add_gap(TENDER, "daftar-hitam-usang"), final=final)
+    assert list_blacklist_codes(papers[name]) == []
 
 
-@drafts_and_finals
-@pytest.mark.parametrize("code", GAPS)
+@pytest.mark.parametrize(
+    "case", [TENDER, {**APPLICANT, "fakta": {"masuk_daftar_hitam": False}}], ids=["tender", "applicant"]
+)
+@pytest.mark.parametrize(
+    ("code", "refusal"),
+    [("daftar-hitam-usang", UNCONFIRMED), ("daftar-hitam-tak-terbaca", UNCONFIRMED), (CHANGED, CHANGED)],
+)
+def test_a_gap_in_the_blacklist_holds_the_final_paper(case, code, refusal):
+    (problem,) = refuse(lambda: prepare_hosted(add_gap(case, code)).render(final=True))
+    assert (problem.kode, GAPS[code][1] in problem.message) == (refusal, True)
+
+
+@gaps_that_render
 def test_a_gap_in_the_blacklist_reaches_the_clearance(code, final):
-    (letter,) = prepare_hosted(clear_applicant(code)).render([CLEARANCE], final=final)
+    letter = render_answered(clear_applicant(code), [CLEARANCE], final)[CLEARANCE]
     assert GAPS[code][1] in get_warning(letter, code).pesan
 
 
@@ -119,15 +139,17 @@ def test_an_old_list_does_not_concern_an_auditor():
         assert list_blacklist_codes(draft) == []
 
 
-@pytest.mark.parametrize("code", GAPS)
+@pytest.mark.parametrize("code", [code for code in GAPS if code != CHANGED])
 def test_a_stored_package_warns_its_signer_too(tmp_path, code):
     create_office(tmp_path)
     desk = Desk.open(tmp_path)
     applicant = desk.begin(clear_applicant(code), WHO).id
-    assert GAPS[code][1] in get_warning(desk.issue(applicant, WHO, CLEARANCE), code).pesan
+    (letter,) = issue_confirming(desk, applicant, [CLEARANCE], code)
+    assert GAPS[code][1] in get_warning(letter, code).pesan
     tender = desk.begin({**add_gap(TENDER, code), "kasus": "tender"}, WHO).id
-    desk.paper_sets.issue(tender, WHO, ["pengumuman-tender", "bapp", *CHOOSING[:3]])
-    assert GAPS[code][1] in get_warning(desk.issue(tender, WHO, AWARD), code).pesan
+    issue_confirming(desk, tender, ["pengumuman-tender", "bapp", *CHOOSING[:3]], code)
+    (award,) = issue_confirming(desk, tender, [AWARD], code)
+    assert GAPS[code][1] in get_warning(award, code).pesan
 
 
 def test_a_lapsed_law_reaches_every_paper_and_is_asked_about():
@@ -161,17 +183,13 @@ def test_office_rules_that_the_law_in_force_discards_reach_the_paper(tmp_path):
         assert "`perbup-andai-7-2020` tidak dipakai" in get_warning(paper, "aturan-kantor-tak-dipakai").pesan
 
 
-def test_a_case_without_a_law_is_warned_that_the_law_of_the_profile_would_ask_more(tmp_path):
+def test_a_case_without_a_law_follows_that_of_the_profile(tmp_path):
     office = create_office(tmp_path, "regulasi: berlaku\n")
-    prepared = prepare_hosted(SMALL_PURCHASE, office=office)
-    first, *others = prepared.render()
-    warning = get_warning(first, "hukum-kantor")
-    assert "masih menanyakan" in warning.pesan
-    assert warning.pesan in prepared.result.peringatan
-    assert "hukum-kantor" not in [told.kode for draft in others for told in draft.peringatan]
-    chosen = prepare_hosted({**SMALL_PURCHASE, "regulasi": PERBUP}, office=office)
-    assert chosen.result.peringatan == ()
-    assert "hukum-kantor" not in list_codes(chosen.render()[0])
+    silent = prepare_hosted(SMALL_PURCHASE, office=office).result
+    national = prepare_hosted({**SMALL_PURCHASE, "regulasi": "berlaku"}).result
+    chosen = prepare_hosted({**SMALL_PURCHASE, "regulasi": PERBUP}, office=office).result
+    assert (silent.jalur, silent.menunggu) == (national.jalur, national.menunggu) != (chosen.jalur, chosen.menunggu)
+    assert chosen.peringatan == ()
 
 
 def test_an_ambiguous_volume_reaches_the_paper_that_prints_it():
