@@ -8,6 +8,7 @@ from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy
 from tests.app.workflow.money import ORDINARY_KINDS
 from tests.documents.fields.payments import prepare
+from tests.support.answering import refuse
 
 CANCEL = {"keadaan": "dibatalkan", "alasan": "Dana dialihkan"}
 ADVANCE, INSTALMENT = "ba-uang-muka", "ba-pembayaran"
@@ -94,10 +95,12 @@ def test_a_package_without_an_issued_payment_is_not_asked(desk, program):
 
 
 @pytest.mark.usefixtures("contract")
-def test_a_program_that_does_not_say_is_warned(desk, program):
-    (warning,) = program.post("/api/kasus/1/keadaan", json=CANCEL).json()["peringatan"]
-    assert [words for words in ("1/UM", "BAP/1112", "`dibayar`") if words not in warning] == []
-    assert list_counted(desk) == BOTH
+def test_a_program_that_does_not_say_is_refused(desk, program):
+    (problem,) = refuse(lambda: desk.closing.cancel(1, WHO, "Dana dialihkan"))
+    assert (problem.path, "1/UM" in problem.message, "BAP/1112" in problem.message) == ("dibayar", True, True)
+    refused = program.post("/api/kasus/1/keadaan", json=CANCEL)
+    assert (refused.status_code, refused.json()["kesalahan"][0]["tempat"]) == (422, "dibayar")
+    assert (desk.package(1).stored.closed, list_counted(desk)) == ("", BOTH)
 
 
 @pytest.mark.parametrize(

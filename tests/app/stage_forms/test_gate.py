@@ -369,14 +369,14 @@ def test_the_command_does_not_overdraw_a_line_by_a_correction(work, capsys):
 def test_reopening_a_cancelled_purchase_checks_its_line(work):
     line = work.plan(10_000_000)
     first = work.fill(line, "6 juta").issue()
-    work.desk.closing.cancel(first, WHO, "Toko tutup")
+    work.desk.closing.cancel(first, WHO, "Toko tutup", paid=True)
     work.fill(line, "6 juta").issue()
     form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
     overdraft = "Rp6.000.000,00 melebihi sisa rencana, Rp4.000.000,00"
     assert overdraft in work.client.get(f"/paket/{first}/keadaan").text
     work.client.post(f"/paket/{first}/keadaan", data=form)
     assert overdraft in work.desk.history(first)[0].reason
-    work.desk.closing.cancel(first, WHO, "Tutup lagi")
+    work.desk.closing.cancel(first, WHO, "Tutup lagi", paid=True)
     answer = work.client.post(f"/api/kasus/{first}/keadaan", json=form)
     assert (answer.status_code, "melebihi sisa rencana" in answer.json()["peringatan"][0]) == (200, True)
 
@@ -429,7 +429,7 @@ class TestRaces:
         line, numbers = work.plan(10_000_000), []
         for _ in range(2):
             numbers.append(work.fill(line, "6 juta").issue())
-            work.desk.closing.cancel(numbers[-1], WHO, "Toko tutup")
+            work.desk.closing.cancel(numbers[-1], WHO, "Toko tutup", paid=True)
         form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
         acts = [lambda n=n: work.client.post(f"/paket/{n}/keadaan", data=form) for n in numbers]
         assert self.race(monkeypatch, *acts) == [200, 200]

@@ -1,9 +1,11 @@
 """The stage screens without a browser: what an issue does, and what stops it."""
 
 import pytest
+from sqlalchemy import Engine, event
 from starlette.testclient import TestClient
 
 from pbj_rules import Office
+from pbj_rules.store.tables import UNIT_NAMES
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.stage_forms.stages import open_stage
 from tests.app.web.application import ADDRESS, create_app
@@ -90,3 +92,24 @@ def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, m
     assert refused.send(typed={"alasan_wakil": "Sedang cuti"}).has("terbit")
     acting = {one.issued: one.acting_for for one in staffed.history(1) if one.issued}
     assert (acting["nota-pesanan"], acting["hps"]) == ("Pejabat Pengadaan", "")
+
+
+def test_the_units_are_not_loaded_again_for_each_paper(screen):
+    def count_loads(papers):
+        statements.clear()
+        page = screen.check({"naskah": papers})
+        assert page.has("periksa"), page.text
+        return sum(f"FROM {UNIT_NAMES.name}" in statement for statement in statements)
+
+    def record(_connection, _cursor, statement, *_):
+        statements.append(statement)
+
+    screen, statements = screen.send("simpan"), []
+    papers = screen.page.xpath("//input[@name='naskah']/@value")
+    event.listen(Engine, "before_cursor_execute", record)
+    try:
+        loads = [count_loads(papers[:1]), count_loads(papers)]
+    finally:
+        event.remove(Engine, "before_cursor_execute", record)
+    assert len(papers) == 5
+    assert 0 < loads[1] <= loads[0]

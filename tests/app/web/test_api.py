@@ -130,3 +130,20 @@ def test_the_description_is_for_whoever_has_a_key(program: TestClient) -> None:
     assert {"/api/sehat", "/api/kasus", "/api/kasus/{kasus}/jawaban"} <= described["paths"].keys()
     assert "jumlah_peserta" in described["components"]["schemas"]["kasus"]["properties"]["fakta"]["properties"]
     assert program.get("/api/openapi.json", headers={"Authorization": ""}).status_code == 401
+
+
+def test_a_misspelt_filter_is_refused_and_not_ignored(program: TestClient) -> None:
+    assert program.get("/api/rekap?tahun=2026").status_code == 200
+    refused = program.get("/api/rekap?tahun=2026&perangkat_darah=Dinas Kesehatan")
+    (problem,) = refused.json()["kesalahan"]
+    assert (refused.status_code, problem["kode"]) == (422, "kunci-tidak-dikenal")
+    assert "perangkat_daerah" in problem["perbaikan"]
+
+
+def test_an_empty_choice_of_papers_is_not_taken_for_all(program: TestClient) -> None:
+    address = f"/api/kasus/{program.post('/api/kasus', json=CASE).json()['id']}"
+    for path in ("naskah.zip", "tinjauan"):
+        for query in ("hanya=", "hanya=,", "hanya=&hanya=%20"):
+            refused = program.get(f"{address}/{path}?{query}")
+            (problem,) = refused.json()["kesalahan"]
+            assert (refused.status_code, problem["kode"], problem["tempat"]) == (422, "teks-kosong", "hanya")

@@ -14,9 +14,11 @@ from pbj_rules.importing.incoming import Record
 from pbj_rules.runtime.files import write_files
 from pbj_rules.store import Store
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
+from tests.app.questions import issue_asked
 from tests.app.web.application import ADDRESS, create_app
 from tests.app.web.clock import NOW
 from tests.office.series import print_units
+from tests.support.answering import plan_answers, refuse
 from tests.support.staff import UNIT, staff_office
 
 SECRET, OTHER_UNIT = "Kursi Rahasia", "Dinas Pendidikan"
@@ -69,6 +71,9 @@ def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named
     staffed.accounts.change(1, roles=["ukpbj", "auditor"])  # `pokja` now sees the whole office
     staffed.accounts.separate_duties("administrator")
     caller = staffed.as_account(login).acting_for("ppk", "Uji")
+    (question,) = refuse(lambda: caller.issue(2, "", "hps"))
+    assert (f"nomor “{number}” sudah dipakai" in question.message, SECRET in question.message) == (True, is_named)
+    caller.fill(2, "", plan_answers([question]))
     note = caller.issue(2, "", "hps").catatan
     assert (f"nomor “{number}” sudah dipakai" in note, SECRET in note) == (True, is_named)
 
@@ -110,7 +115,7 @@ def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed)
     staffed = separate_series(staffed)
     taken = staffed.issue(1, "Staf", "hps").nomor
     staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes", "isian.hps.nomor": taken})
-    staffed.issue(2, "Staf", "hps")
+    issue_asked(staffed, 2, ["hps"], "nomor-ganda")
     staffed.alias_unit(UNIT, "Dinkes")
     staffed.accounts.separate_duties("administrator")
     assert [one.kasus for one in staffed.as_account("administrator").series().ganda] == [("(dirahasiakan)",) * 2]

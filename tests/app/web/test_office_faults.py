@@ -1,11 +1,13 @@
 """An office's fault is a 503 without the server's paths."""
 
 import shutil
+from logging import makeLogRecord
 
 import pytest
 from fastapi.testclient import TestClient
 
 from pbj_rules import Desk
+from pbj_rules.app.web.server_log import build_log_config
 from tests.app.web.application import KEY, create_app
 
 CASE = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
@@ -32,3 +34,13 @@ def test_office_fault(own_folder, name, caplog):
         assert str(own_folder.parent) not in answer.text
     assert own_folder.name in caplog.text
     assert ".yaml" not in client.get("/api/kasus", headers={"Authorization": "Bearer lain"}).text
+
+
+def test_the_log_of_a_defect_has_its_place_and_type_but_not_its_words():
+    firm = "CV Rahasia"
+    with pytest.raises(ValueError, match=firm) as raised:
+        raise ValueError(firm) from KeyError(firm)
+    formatter = build_log_config(access=False)["formatters"]["timed"]["()"]()
+    text = formatter.format(makeLogRecord({"msg": "gagal", "exc_info": (raised.type, raised.value, raised.tb)}))
+    assert [words for words in ("KeyError", "ValueError", "test_office_faults.py") if words not in text] == []
+    assert firm not in text

@@ -75,14 +75,16 @@ def _urlencoded(name):
     return {"content": f"nama={quote(name)}", "headers": {"Content-Type": "application/x-www-form-urlencoded"}}
 
 
-def test_a_form_with_half_a_character_is_refused_in_our_words(program, desk):
+def test_a_form_with_half_a_character_is_refused_or_doubted(program, desk):
     broken = (b"Jalan \xed\xa0\x80", b"Jalan \xe2\x80", b"Kaf\xe9")
     forms = [encode(name) for name in broken for encode in (_multipart, _urlencoded)]
     for form in (*forms, _multipart(rb"\ud800", "; charset=raw_unicode_escape")):
-        answer = program.post("/baru", **form)
-        assert answer.status_code == 400
-        assert "rusak di jalan" in answer.text
-    assert desk.packages() == ()
+        assert program.post("/baru", **form).status_code in (200, 409, 422)
+    undoubted = []
+    for package in desk.packages():
+        if "huruf-rusak" not in [finding.id for finding in package.result.pemeriksaan]:
+            undoubted.append(package.stored.file["paket"]["nama"])
+    assert sorted(undoubted) == ["Kafé", r"\ud800"]  # a part in another encoding is read as Latin-1
 
 
 @pytest.mark.parametrize("encode", [_multipart, _urlencoded])

@@ -108,7 +108,7 @@ def test_the_firm_that_failed_is_not_evaluated_again(desk, file, bid, firms):
         assert "penyedia[2].nama" in sheet.form.values
 
 
-def test_two_units_print_different_numbers(desk, file):
+def test_units_share_the_series_of_a_pattern_that_names_none(desk, file):
     numbers = []
     for at, unit in enumerate(("Dinas Kesehatan", "Dinas Kehutanan", "DINAS KESEHATAN")):
         about = file["paket"] | {
@@ -122,6 +122,4 @@ def test_two_units_print_different_numbers(desk, file):
         }
         package = desk.begin(file | {"kasus": f"k{at}", "paket": about, "pejabat": people}, WHO)
         numbers.append(desk.issue(package.id, WHO, "undangan-langsung.1").nomor)
-    assert numbers == [
-        f"027/{part}/2026" for part in ("1/UND/DINAS-KESEHATAN", "1/UND/DINAS-KEHUTANAN", "2/UND/DINAS-KESEHATAN")
-    ]
+    assert numbers == [f"027/{running}/UND/2026" for running in (1, 2, 3)]

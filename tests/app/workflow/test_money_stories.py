@@ -494,8 +494,7 @@ def test_a_program_may_still_correct_the_later_payment_too(desk):
 def test_a_paid_advance_stays_in_the_recap_of_a_cancelled_package(desk):
     story = Story(desk, contract("Pengadaan Tempat Tidur Pasien", 111_000_000, **half_in_advance(111_000_000)))
     story.pay_advance("2026-07-09", 55_500_000)
-    cancelled = desk.closing.cancel(story.id, WHO, "Anggaran dialihkan")
-    assert "dianggap sudah dibayarkan" in " ".join(cancelled.warnings)
+    desk.closing.cancel(story.id, WHO, "Anggaran dialihkan", paid=True)
     counted, left_out = story.read_recap()
     assert [(one.bruto, one.ppn + one.pph) for one in counted] == [(55_500_000, 6_250_000)]
     assert left_out == []

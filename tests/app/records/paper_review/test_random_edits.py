@@ -9,7 +9,6 @@ import pytest
 from docx.text.paragraph import Paragraph
 
 from pbj_rules import Office
-from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
 from tests.support.reviewer import Draft, create_mark
@@ -91,26 +90,17 @@ def accept_random_edits(desk, paper, seed):
     return tidy(lines), accepted
 
 
-@pytest.fixture(scope="module")
-def docxtpl_office(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("docxtpl") / "kantor"
-    write_office(folder)
-    with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
-        profile.write("\nperender: docxtpl\n")
-    return Office.open(folder)
-
-
 @pytest.mark.parametrize(("seed", "sample"), subset(enumerate(SAMPLES), slice(1)))
 @pytest.mark.sample(1)
-def test_accepted_edits_print_as_typed(desk, docxtpl_office, seed, sample):
+def test_accepted_edits_print_as_typed(desk, seed, sample):
     expected, tally = [], []
     names = draw(desk.begin(load_sample(sample), "Staf").produced, 4)
     for name in names:
         lines, accepted = accept_random_edits(desk, name, seed)
         expected.append(lines)
         tally += accepted
-    for office in (Office(desk.office()), docxtpl_office):
-        for paper, lines in zip(office.render(desk.package(1).stored.file, only=names), expected, strict=True):
-            printed = list_paragraphs(docx.Document(BytesIO(paper.content)))
-            assert tidy(paragraph.text for paragraph in printed) == lines, paper.name
+    papers = Office(desk.office()).render(desk.package(1).stored.file, only=names)
+    for paper, lines in zip(papers, expected, strict=True):
+        printed = list_paragraphs(docx.Document(BytesIO(paper.content)))
+        assert tidy(paragraph.text for paragraph in printed) == lines, paper.name
     assert sum(tally) >= len(tally) / 3 > 0

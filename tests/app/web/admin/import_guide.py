@@ -46,7 +46,11 @@ def follow_guide(client, home):
 
     client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": "ya"}).raise_for_status()
     client.patch("/api/kasus/1", json=load_yaml(VALUES)).raise_for_status()
-    hps, award = issue_paper(client, "hps"), issue_paper(client, "ba-penetapan-pemenang")
+    hps = issue_paper(client, "hps")
+    (namesake,) = client.post("/api/kasus/1/naskah/ba-penetapan-pemenang/terbit").json()["kesalahan"]
+    assert namesake["tempat"].startswith("alasan.daftar-hitam-berbeda-k")
+    client.patch("/api/kasus/1", json={namesake["tempat"]: "NPWP-nya memang berbeda"}).raise_for_status()
+    award = issue_paper(client, "ba-penetapan-pemenang")
     assert [text for text in ("612.500,50", "77.758.513,14", "784.654.087,14", "belas sen") if text not in hps] == []
     assert "CV. CONTOH MEBEL" in award
     assert "Rp752.340.000,25" in award

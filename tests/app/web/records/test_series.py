@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 from attrs import evolve
+from lxml import html
 
 from pbj_rules import Desk, Office
 from tests.app.web.editor.forms import send_issue_form
@@ -57,5 +58,10 @@ def test_number_that_another_series_printed_is_questioned(program, desk):
     print_units(desk.office().folder)
     for name, unit, typed in (("a", HEALTH, ()), ("b", "Dinkes", ("027/1/MOHON-PEMILIHAN/DINAS-KESEHATAN/2020",))):
         number = desk.begin(make_case(name, unit, *typed), "Ani").stored.id
-        page = send_issue_form(program, f"/paket/{number}/naskah/{REQUEST}")
+        address = f"/paket/{number}/naskah/{REQUEST}"
+        page = send_issue_form(program, address)
+        if typed:
+            assert (page.status_code, bool(desk.package(number).left)) == (422, False)
+            (question,) = html.fromstring(page.text).xpath("//textarea[starts-with(@name, 'alasan:')]/@name")
+            page = send_issue_form(program, address, **{question: "Dua unit yang berbeda"})
         assert (page.status_code, "juga dipakai naskah lain" in page.text) == (200, bool(typed))

@@ -46,6 +46,7 @@ def test_a_rank_is_typed_once_for_each_person(desk):
 
 
 def test_an_abbreviation_reaches_the_numbers_whose_form_is_shown_first(desk):
+    desk.settings.change({"nomor": {"pola_naskah": {"nota-pesanan": "027/{urut}/NP/{perangkat_daerah}/{tahun}"}}})
     client, address = connect(desk), f"/kantor/unit?unit={UNIT}"
     refused = submit(client, address, {"singkatan": "Din Kes/1"})
     assert (refused.status_code, "satu kata" in refused.text) == (422, True)

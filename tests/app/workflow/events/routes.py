@@ -150,7 +150,7 @@ class PlainCase(Route):
         return self.office.render(self.file, only=list(map(with_position, names)), final=True)
 
     def download(self, name):
-        return self.office.render(self.file, only=[with_position(name)])[0].content
+        return self.office.prepare(self.file).render([with_position(name)])[0].content
 
     def begin_corrections(self, *names):
         in_force = self.binding.in_force
