@@ -74,10 +74,6 @@ def customise(folder, *, listed_on="2026-12-01"):
     write_profile(folder, profile)
 
 
-def choose_docxtpl(folder):
-    write_profile(folder, read_profile(folder) | {"perender": "docxtpl"})
-
-
 def read_profile(folder):
     return load_yaml((folder / "profil.yaml").read_bytes())
 

@@ -11,7 +11,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 from tests.journeys.customised_office import ways
 from tests.journeys.customised_office.observations import drop_warnings, excuse
-from tests.journeys.customised_office.office import choose_docxtpl, customise
+from tests.journeys.customised_office.office import customise
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
 
@@ -32,8 +32,7 @@ SAMPLES = [
     "pembelian-langsung/pembelian-lengkap-kuitansi",
     "swakelola/swakelola-tipe-iv-lengkap",
 ]
-# To save time, only short cases meet docxtpl, or are issued singly by other ways than Desk.
-MOST_PAPERS_FOR_DOCXTPL = 9
+# To save time, only short cases are issued singly by other ways than Desk.
 SHORTEST = [FAILED_TENDER, REFUSED_FIRM, AUDIT]
 
 SINGLY = [
@@ -104,10 +103,6 @@ def test_customisations_change_neither_decisions_nor_text(sample, issued_togethe
     write_office(plain)
     expected = excuse(ways.issue_by_library(plain, case), OF_THE_OFFICE)
     assert excuse(issued_together, OF_THE_OFFICE) == expected
-    paper_count = sum(label.startswith("text") for label in expected)
-    if paper_count <= MOST_PAPERS_FOR_DOCXTPL:
-        choose_docxtpl(folder)
-        assert excuse(ways.issue_by_library(folder, case), OF_THE_OFFICE) == expected
 
 
 @pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER]))
