@@ -13,7 +13,7 @@ from pbj_rules.office.model import get_parts
 from tests.journeys.agreeing_routes.cases import SCREENING, UNANSWERED, ask
 from tests.journeys.agreeing_routes.routes import ISSUING, Routes, find_decision
 from tests.journeys.case_views.hosts import EARLIER
-from tests.office.hosting.cases import APPLICANT, AWARD, SANCTION, TENDER, create_office, prepare_hosted
+from tests.office.hosting.cases import APPLICANT, AWARD, SANCTION, TENDER, create_office, get_warning, prepare_hosted
 
 CASE = with_values(APPLICANT, {"daftar_hitam": None})
 OTHER = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000", "nomor_sk": "8/SK/2026"}
@@ -138,6 +138,11 @@ def test_a_reason_that_cites_no_decree_lets_no_listed_firm_win(listed_winner):
     with pytest.raises(InputError) as refusal:
         prepare_hosted(TENDER | {"alasan": reasons}, listed_winner.office).render([*EARLIER, AWARD], final=True)
     assert {problem.kode for problem in refusal.value.problems} == {"sanksi"}
+
+
+def test_without_any_list_the_award_says_that_its_winner_was_not_screened():
+    *_, award = prepare_hosted(with_values(TENDER, {"daftar_hitam": None})).render([*EARLIER, AWARD], final=True)
+    assert get_warning(award, "tak-terperiksa").pemeriksaan == LISTED_WINNER
 
 
 @pytest.mark.parametrize(("own", "is_found"), [(None, True), ([], True), ([WINNER | REVOKED], False)])

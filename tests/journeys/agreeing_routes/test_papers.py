@@ -131,12 +131,13 @@ def test_the_papers_that_are_made_say_that_another_is_held():
         assert "naskah-tertahan" not in list_codes(paper)
 
 
-def test_an_empty_selection_over_http_still_means_all(routes):
+def test_an_empty_selection_over_http_is_refused_and_none_means_all(routes):
     def list_files(query):
         response = routes.client.post(f"/api/evaluasi/naskah.zip{query}", json=AUDITOR)
         return [name for name in ZipFile(BytesIO(response.content)).namelist() if name.endswith(".docx")]
 
-    assert list_files("?hanya=") == list_files("")
+    refusal = routes.client.post("/api/evaluasi/naskah.zip?hanya=", json=AUDITOR)
+    assert (refusal.status_code, "hanya" in refusal.text) == (422, True)
     assert len(list_files("")) > len(list_files(f"?hanya={ACCOUNT}")) == 1
 
 

@@ -189,10 +189,10 @@ def test_a_negative_for_which_no_branch_holds_makes_the_case_wait(tmp_path):
         assert "`sisa`" in " ".join(answered.peringatan)
 
 
-def test_working_days_in_a_year_with_only_local_holidays_warn(tmp_path):
+def test_working_days_in_a_year_with_only_local_holidays_are_asked_for(tmp_path):
     calendar = "kalender: {libur: {2028-04-10: Hari Jadi}}\n"
     office = open_office(tmp_path, calendar, sop=[build_sop("hitung", {"x": "tanggal + 1 hari kerja"})])
     result = office.engine.evaluate(build_case(tanggal="2028-08-16"))
-    assert get_results(result) == {"x": "2028-08-17"}
-    assert "hari libur nasional tahun 2028" in " ".join(result.peringatan)
+    assert (result.status, [question.fakta for question in result.menunggu]) == ("menunggu", ["hasil-hitung-ya-x"])
+    assert "kalender.libur" in " ".join(result.peringatan)
     assert office.engine.evaluate(build_case(tanggal="2026-08-14")).peringatan == ()
