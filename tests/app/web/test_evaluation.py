@@ -48,7 +48,7 @@ def compare_with_stored(program, case):
 
 def test_a_case_is_evaluated_and_rendered_without_a_trace(program, desk):
     before = dump_store(desk)
-    state, drafts = program.post(ROUTES[0], json=CASE).json(), fetch_drafts(program, CASE, "?hanya=")
+    state, drafts = program.post(ROUTES[0], json=CASE).json(), fetch_drafts(program, CASE)
     assert dump_store(desk) == before
     assert [one["fakta"] for one in state["pertanyaan"]] == ["jumlah_lulus"]
     assert compare_with_stored(program, CASE) == state
