@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
 from pbj_rules.documents.papers.profile_lists import ALL_LAWS, GUIDELINES, NATIONAL_LAWS, SHIPPED_CODES, SHIPPED_LAWS
-from pbj_rules.documents.papers.profile_migration import stamp_profile
+from pbj_rules.documents.papers.profile_versions import stamp_profile
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError

@@ -9,7 +9,8 @@ from pathlib import Path
 
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.documents.papers.examples import load_setup_data
-from pbj_rules.documents.papers.profile_migration import REMOVED_KEYS, plan_unit_patterns, stamp_profile
+from pbj_rules.documents.papers.profile_migration import plan_unit_patterns
+from pbj_rules.documents.papers.profile_versions import REMOVED_KEYS, stamp_profile
 from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.inputs.migrations.folders import upgrade_folder
 from pbj_rules.inputs.migrations.plan import Plan

@@ -7,39 +7,15 @@ version, so it gets patterns with that unit only if an earlier release began its
 from __future__ import annotations
 
 import re
-from os import PathLike, fspath
-from typing import TYPE_CHECKING, Any, Final
+from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.inputs import Node, read_file
-from pbj_rules.inputs.formats import KEY, current_tag, strip_version
-from pbj_rules.inputs.shapes import Flag
+from pbj_rules.documents.papers.profile import Profile
 
-if TYPE_CHECKING:
-    from pbj_rules.documents.papers.profile import Profile
+__all__ = ["add_units", "insert_unit", "plan_unit_patterns"]
 
-__all__ = ["REMOVED_KEYS", "add_units", "insert_unit", "plan_unit_patterns", "read_profile_file", "stamp_profile"]
-
-_KIND: Final = "profil"
-_FOLLOWS_PATTERN: Final = "nomor_menurut_pola"
-REMOVED_KEYS: Final = (_FOLLOWS_PATTERN, "regulasi_untuk_program", "perender")
 _BEFORE_DATE: Final = re.compile(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)")
-
-
-def read_profile_file(path: str | PathLike[str]) -> tuple[Node, bool]:
-    """Return a profile's unvalidated values, and whether its numbers are known to follow its patterns.
-
-    Raises InputError.
-    """
-    written = read_file(path, cached=True)
-    node = strip_version(written, _KIND, fspath(path))
-    if not isinstance(node.value, dict):
-        return node, False
-    is_current = written.value.get(KEY, Node(None)).value == current_tag(_KIND)
-    follows_pattern = Flag.meant(node.value.get(_FOLLOWS_PATTERN, Node(None)).value)
-    values = {key: value for key, value in node.value.items() if key not in REMOVED_KEYS}
-    return evolve(node, value=values), is_current or bool(follows_pattern)
 
 
 def plan_unit_patterns(profile: Profile) -> dict[str, str]:
@@ -63,10 +39,3 @@ def add_units(profile: Profile) -> Profile:
     """Return a profile with the patterns of `plan_unit_patterns`."""
     patterns = {**profile.nomor.pola_naskah, **plan_unit_patterns(profile)}
     return evolve(profile, nomor=evolve(profile.nomor, pola_naskah=patterns))
-
-
-def stamp_profile(values: dict[str, Any]) -> None:
-    """Mark the values of a profile as those of version 2."""
-    for key in REMOVED_KEYS:
-        values.pop(key, None)
-    values[KEY] = current_tag(_KIND)
