@@ -8,6 +8,7 @@ import pytest
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
+from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 from docx.shared import Mm
 from docxtpl import InlineImage, RichText
@@ -42,6 +43,8 @@ def write_two_sections():
         xml = f"<w:{kind}s {nsdecls('w')}>{note}</w:{kind}s>"
         part = Part(PackURI(f"/word/{kind}s.xml"), content_type, xml.encode(), letter.part.package)
         letter.part.relate_to(part, relation)
+        reference = parse_xml(f'<w:{kind}Reference {nsdecls("w")} w:id="1"/>')
+        letter.paragraphs[0].add_run().element.append(reference)
     return save(letter)
 
 
