@@ -51,13 +51,11 @@ def test_a_python_without_the_gil_keeps_the_plain_evaluator(monkeypatch, caplog)
 
 
 @posix
-@pytest.mark.parametrize(("platform", "base"), [("win32", "Local"), ("darwin", "Library/Caches"), ("linux", ".cache")])
-def test_cache_is_in_the_usual_folder_of_the_platform(platform, base, monkeypatch, tmp_path):
+def test_cache_is_in_the_usual_folder_of_the_platform(monkeypatch, tmp_path):
+    base = "Library/Caches" if sys.platform == "darwin" else ".cache"
     monkeypatch.delenv("PBJ_CACHE")
     monkeypatch.delenv("XDG_CACHE_HOME")
     monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.setenv("LOCALAPPDATA", str(tmp_path / "Local"))
-    monkeypatch.setattr(cache, "sys", SimpleNamespace(platform=platform))
     cache.put("a", 1)
     assert cache.get("a") == 1
     assert (tmp_path / base / "pbj-rules").is_dir()

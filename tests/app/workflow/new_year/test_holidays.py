@@ -1,4 +1,4 @@
-"""A year's holidays are known once they are shipped or the office has written some."""
+"""A year's holidays are known once they are shipped or the office has written the national ones."""
 
 import pytest
 
@@ -18,6 +18,7 @@ def informed(tmp_path_factory):
     folder = tmp_path_factory.mktemp("libur") / "kantor"
     write_office(folder)
     days = {f"{UNKNOWN}-01-01": "Tahun Baru", f"{UNKNOWN}-05-01": "Hari Buruh", f"{UNKNOWN}-08-17": "Proklamasi"}
+    days |= {f"{UNKNOWN}-06-01": "Hari Lahir Pancasila", f"{UNKNOWN}-12-25": "Natal"}
     Desk.open(folder).settings.change({"kalender": {"libur": days}})
     return Office.open(folder)
 
