@@ -5,7 +5,9 @@ from __future__ import annotations
 from typing import Any
 
 from fastapi import Request
+from fastapi.concurrency import run_in_threadpool
 
+from pbj_rules.app.web.access import who_asks
 from pbj_rules.app.web.reasons import PARAMETERS
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.shapes import nearest, shown
@@ -18,7 +20,14 @@ async def require_known_query(request: Request) -> None:
     route = request.scope["route"]
     if not request.query_params or not route.path.startswith("/api/"):
         return
-    known = _list_parameters(route.dependant)
+    try:
+        _validate_query(request, _list_parameters(route.dependant))
+    except InputError:
+        if await run_in_threadpool(who_asks, request) is not None:  # a stranger is told only to sign in
+            raise
+
+
+def _validate_query(request: Request, known: list[str]) -> None:
     for name in request.query_params if known else ():
         if name not in known and name not in PARAMETERS:
             message, expected = f"parameter {shown(name)} tidak dikenal", "salah satu dari " + ", ".join(known)
