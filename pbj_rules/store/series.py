@@ -8,7 +8,7 @@ from datetime import date, datetime
 from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
-from sqlalchemy import Connection, Row, Table, and_, exists, func, insert, select, update
+from sqlalchemy import Connection, Row, Table, and_, exists, func, insert, select, true, update
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.printed_values import PrintedValues
@@ -188,9 +188,9 @@ def _was_typed(row: Row[Any]) -> bool:
     return PrintedValues.from_json(row.nilai).stated.get(f"isian.{row.naskah}[{row.pembuatan}].nomor") is not None
 
 
-def find_latest_day(connection: Connection, counter: SharedCounter, today: date) -> date | None:
-    """Return the date of the latest paper that a series has numbered in any year, up to ``today``."""
-    in_any_year = evolve(counter, year=None).match_numbers()
+def find_latest_day(connection: Connection, counter: SharedCounter | None, today: date) -> date | None:
+    """Return the date of the latest paper that a series, or with None any, has numbered in any year up to ``today``."""
+    in_any_year = true() if counter is None else evolve(counter, year=None).match_numbers()
     day: date | None = connection.scalar(
         select(func.max(NUMBERS.c.tanggal)).where(in_any_year, NUMBERS.c.tanggal <= today)
     )

@@ -113,6 +113,10 @@ def _find_far_later_days(subject: Subject) -> dict[str, date]:
     from pbj_rules.store.units import Roster
 
     connection = subject.kept.connection
+    newest = find_latest_day(connection, None, subject.today)
+    old_days = [(paper, day) for paper, day in old_days if newest is not None and day < newest - _MANY_MONTHS]
+    if not old_days:  # which spares asking each series
+        return {}
     roster = Roster.load(connection)
     latest_by_series: dict[Hashable, date | None] = {}  # under one book, a whole set has the same series
     graphs = {view: view.papers.build_graph() for view in {subject.get_view(paper) for paper, _ in old_days}}
