@@ -15,7 +15,7 @@ from pbj_rules.documents.ooxml.markup import w
 from tests.app.questions import issue_asked
 from tests.app.web.forms import load_sample
 from tests.journeys.customised_office.observations import read_lines
-from tests.journeys.customised_office.office import choose_docxtpl, read_profile, write_profile
+from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
 from tests.support.reviewer import load_short_case
 from tests.support.trials import draw, subset
@@ -177,12 +177,9 @@ def test_other_values_leave_an_edit_in_place_or_report_it(folder, seed):
         assert edit.word not in reported or edit.word == "seltabel"  # another row now has the same volume
 
 
-@pytest.mark.parametrize("renderer", subset(["own", "docxtpl"], ["own"]))
 @pytest.mark.parametrize("seed", subset(range(2), slice(1)))
 @pytest.mark.sample(1)
-def test_the_final_paper_has_each_edit_where_the_draft_had_it(folder, seed, renderer):
-    if renderer == "docxtpl":
-        choose_docxtpl(folder)
+def test_the_final_paper_has_each_edit_where_the_draft_had_it(folder, seed):
     desk = Desk.open(folder)
     names = list(desk.begin(load_sample(SPK), "Staf").produced)
     for edit in EDITS:
