@@ -63,8 +63,16 @@ class _Document(SinglePassTemplate):
         self.pages: dict[str, str] = {}
         self.illustrated: set[str] = set()
 
+    def get_xml(self) -> str:
+        """docxtpl read and patched each part when the template was compiled, which takes longer than all the rest."""
+        return ""
+
+    def get_part_xml(self, _part: Any) -> str:
+        """As `get_xml`."""
+        return ""
+
     def patch_xml(self, _src_xml: str) -> str:
-        """docxtpl patched each part when the template was compiled, which takes longer than all the rest."""
+        """As `get_xml`."""
         return ""
 
     def from_string(self, _source: str) -> Template:
@@ -91,11 +99,13 @@ class _Document(SinglePassTemplate):
 
     def fix_tables(self, xml: str) -> Element:
         """Refuse broken XML, which docxtpl would cut short. `finish_structure` has it fix the tables, one by one."""
+        if not self.compiled.computes:  # plain tags print only escaped text
+            return etree.Element("body")
         try:
             tree = parse_whole(xml)
         except etree.XMLSyntaxError:
             raise ValueError(_BROKEN) from None
-        if self.compiled.computes and tree.xpath(_MISPLACED, namespaces={"w": W}):  # as a macro's paragraphs can be
+        if tree.xpath(_MISPLACED, namespaces={"w": W}):  # as a macro's paragraphs can be
             raise ValueError(_BROKEN)
         return tree
 
