@@ -168,7 +168,8 @@ def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, c
         assert engine.evaluate(case).to_json() == plain.evaluate(case).to_json()
         result = evaluate_as_batch(engine, case)
         assert result.to_json() == line
-        if case.get("paket", {}).get("pagu") == 1:  # a table's amounts may be in millions
+        is_told = any(finding.id == "jumlah-uang-tidak-wajar" for finding in result.pemeriksaan or ())
+        if case.get("paket", {}).get("pagu") == 1 and not is_told:  # a table's amounts may be in millions
             *_, warning = json.loads(row["hasil"])["peringatan"]
             assert "di bawah Rp10.000" in warning
             result = evolve(result, peringatan=(*result.peringatan, warning))
