@@ -131,7 +131,7 @@ def test_a_unit_in_a_title_or_footnote(read, above, below, budget):
     assert read(f"{above}\nNo;Nama Paket;Pagu;HPS\n1;Meja;450;\n{below}", "pagu") == [(budget,)]
 
 
-@pytest.mark.parametrize("note", ["*) Pagu indikatif", "* Pagu indikatif", "**Harga dalam USD;;"])
+@pytest.mark.parametrize("note", ["*) Pagu indikatif", "* Pagu indikatif", "**Harga dalam rupiah;;"])
 def test_a_footnote_with_a_star_is_no_package(read, note):
     assert read(f"Nama Paket;Pagu\nMeja;450000\n{note}", "nama", "pagu") == [("Meja", 450_000)]
 

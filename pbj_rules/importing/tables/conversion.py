@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
@@ -42,13 +42,13 @@ class Record:
 
 @frozen
 class _Column:
-    """``currency``: the foreign one that its heading names. ``doubt``: what to check about its cells."""
+    """``currencies``: the foreign ones that its table names, and where. ``doubt``: what to check about its cells."""
 
     index: int
     heading: str
     field: Field
     convention: Convention
-    currency: str = ""
+    currencies: tuple[tuple[str, str], ...] = ()
     doubt: str = ""
     cache: dict[str, Any] = Factory(dict)
 
@@ -120,7 +120,7 @@ class Converter:
         texts = {at: field for at, _, field in used if field.choices or field.kind == "npwp"}
         doubts: dict[int, str] = {}
         for row in rows if scanned or texts else ():
-            doubts |= _doubt_cells(row, names, texts)
+            doubts |= _doubt_cells(row, texts)
             for at in multiplied:
                 if at in row.scaled:
                     scaled.add(at)
@@ -136,8 +136,8 @@ class Converter:
         conventions = [scanner.convention(scanners.values(), header.stated) for scanner in scanners.values()]
         columns = []
         for (at, heading, field), convention in zip(used, conventions, strict=True):
-            currency = _find_column_currency(heading, header.units) if at in names else ""
-            columns.append(_Column(at, heading, field, convention, currency, doubts.get(at, "")))
+            currencies = _list_currencies((heading, *header.units)) if at in names else ()
+            columns.append(_Column(at, heading, field, convention, currencies, doubts.get(at, "")))
         currency_column = next((at for at, heading in enumerate(header.headings) if is_currency_column(heading)), None)
         shown, hidden = (tuple(header.headings[at] for at in sorted(some)) for some in (scaled, unsure))
         return cls(tuple(columns), sheet, file, shown, header.multiplies, hidden, currency_column)
@@ -165,7 +165,7 @@ class Converter:
         """Yield what `notes` doubts about the cells of one row."""
         for column in self.columns:
             cell = record.cells.get(column.field.place) if column.doubt else None
-            if cell is not None and (column.field.kind == "rupiah" or _doubt_text(column.field, cell)):
+            if cell is not None and _doubt_text(column.field, cell):
                 yield f"kolom `{column.heading:.80}`: {column.doubt}"
 
     def convert(self, row: Row) -> Record:
@@ -183,8 +183,8 @@ class Converter:
             if isinstance(cell, BadCell):
                 problems.append(cell.problem(place))
                 continue
-            if column.field.kind == "rupiah" and (currency := self._find_currency(column, row)):
-                problems.append(refuse_currency(column.heading, currency, place))
+            if column.field.kind == "rupiah" and (refusal := self._refuse_foreign_amount(column, row)):
+                problems.append(refusal)
                 continue
             read = column.parse_unscaled if column.index in row.scaled and not self.multiplies else column.parse
             try:
@@ -197,28 +197,30 @@ class Converter:
         located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
         return Record(self.sheet, row.line, values, located, cells)
 
-    def _find_currency(self, column: _Column, row: Row) -> str:
-        """Return the foreign currency of an amount. A heading that says rupiah counts before the row's currency."""
-        at = self.currency_column
-        if column.currency or at is None or at >= len(row.cells) or mentions("rupiah", column.heading):
-            return column.currency
-        return read_currency(row.cells[at])
+    def _refuse_foreign_amount(self, column: _Column, row: Row) -> Problem | None:
+        """Return the problem of an amount in a foreign currency. A heading that says rupiah counts before all else."""
+        if not (column.currencies or row.currencies or self.currency_column is not None):
+            return None
+        if mentions("rupiah", column.heading):
+            return None
+        found = list(column.currencies)
+        if self.currency_column is not None and self.currency_column < len(row.cells):
+            found.append((read_currency(row.cells[self.currency_column]), "kolom mata uangnya"))
+        found += [(currency, "format selnya") for at, currency in row.currencies if at == column.index]
+        for currency, source in found:
+            if currency:
+                return refuse_currency(column.heading, currency, source, column.field.place)
+        return None
 
 
-def _find_column_currency(heading: str, units: Iterable[str]) -> str:
-    if mentions("rupiah", heading):
-        return ""
-    return next(filter(None, map(find_currency, (heading, *units))), "")
+def _list_currencies(texts: Iterable[str]) -> tuple[tuple[str, str], ...]:
+    """Return each foreign currency that a heading, title or footnote names, with that text."""
+    return tuple((currency, f"“{text:.60}”") for text in texts if (currency := find_currency(text)))
 
 
-def _doubt_cells(row: Row, amounts: Container[int], texts: Mapping[int, Field]) -> dict[int, str]:
-    """Return, by column, the doubts about a row's amounts in a foreign format, and about its texts."""
+def _doubt_cells(row: Row, texts: Mapping[int, Field]) -> dict[int, str]:
+    """Return, by column, the doubts about a row's texts."""
     doubts = {}
-    for at, currency in row.currencies:
-        if at in amounts:
-            doubts[at] = (
-                f"format selnya menampilkan {currency}, tetapi angkanya dibaca sebagai rupiah; periksa mata uangnya"
-            )
     for at, field in texts.items():
         if at < len(row.cells) and (doubt := _doubt_text(field, row.cells[at])):
             doubts[at] = doubt

@@ -67,8 +67,8 @@ def read_currency(cell: Cell) -> str:
     return "" if mentions("rupiah", text) else text[:40]
 
 
-def refuse_currency(heading: str, currency: str, place: str) -> Problem:
-    """Return the problem of an amount in a foreign currency."""
-    message = f"kolom “{heading:.80}” berisi jumlah dalam {currency}, padahal hanya rupiah yang dicakup"
+def refuse_currency(heading: str, currency: str, source: str, place: str) -> Problem:
+    """Return the problem of an amount in a foreign currency. ``source``: where the table names it."""
+    message = f"kolom “{heading:.80}” berisi jumlah dalam {currency}, padahal hanya rupiah yang dicakup; lihat {source}"
     remedy = "hitung dahulu nilainya dalam rupiah, lalu ganti sebutan mata uangnya dengan Rp"
     return Problem(message, path=place, remedy=remedy, kode=FOREIGN_CURRENCY)

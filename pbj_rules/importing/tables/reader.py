@@ -17,7 +17,7 @@ from pbj_rules.importing.tables.currencies import find_currency_note, is_currenc
 from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.importing.tables.layout import Field, Layout
 from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
-from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows, lacks_figures, list_number_columns
+from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
 from pbj_rules.importing.tables.scales import find_unit_note
 from pbj_rules.importing.tables.shared_columns import can_share, join_row
 from pbj_rules.importing.tables.sources import Source
@@ -26,7 +26,6 @@ __all__ = ["ABOVE_HEADINGS", "HIDDEN_ROWS", "Record", "Table", "find_tables"]
 
 ABOVE_HEADINGS: Final = "di atas judul kolom"
 HIDDEN_ROWS: Final = "Baris yang disembunyikan atau tersaring di Excel ikut dibaca."
-_FOREIGN_NOTE: Final = "Catatan “{:.60}” menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah."
 
 
 @frozen(slots=False)
@@ -111,7 +110,7 @@ class Table:
                 if not reason:
                     yield row
                 elif reason == UNIT_NOTE and len(footnotes) < SEARCHED_ROWS:
-                    footnotes[find_unit_note(row)] = None
+                    footnotes[find_unit_note(row) or find_currency_note(row)] = None
 
         converter = Converter.from_rows(self.header, scan(), self.sheet.name, self.file)
         if not footnotes:
@@ -129,18 +128,12 @@ class Table:
 
     def classify(self, account: Account) -> Iterator[tuple[Row, str]]:
         """Each row below the headings with the reason to skip it, which the caller records. It is empty for data."""
-        numbers = list_number_columns(self.header)
-        currency_note = ""
         for row, reason in classify_rows(self._body(account), self.header):
             if row.hidden and not reason:
                 account.note(HIDDEN_ROWS)
             if len(row.cells) > len(self.headings) and not (reason or row.problem):
                 column = cell_name(1, len(self.headings))[:-1]
                 account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
-            if not currency_note and lacks_figures(row, numbers):
-                currency_note = find_currency_note(row)
-                if currency_note:
-                    account.note(_FOREIGN_NOTE.format(currency_note))
             yield row, reason
 
     def records(self, account: Account) -> Iterator[Record]:

@@ -9,6 +9,7 @@ from typing import Final
 
 from pbj_rules.errors import Problem
 from pbj_rules.importing.tables.cells import Cell, Row, cell_text
+from pbj_rules.importing.tables.currencies import find_currency_note
 from pbj_rules.importing.tables.headings import Header
 from pbj_rules.importing.tables.layout import Role, is_unit
 from pbj_rules.importing.tables.scales import find_unit_note
@@ -118,7 +119,7 @@ class _Classifier:
         used = {at: cell for at, cell in cells.items() if at <= max(self.fields, default=0)}
         if (after_headings and _numbers_columns(cells)) or (self.is_bill and len(used) > 4 and _numbers_columns(used)):
             return "nomor kolom"
-        if lacks_figures(row, self.numbers) and find_unit_note(row):
+        if lacks_figures(row, self.numbers) and (find_unit_note(row) or find_currency_note(row)):
             return UNIT_NOTE
         if self.other_table:
             return ""

@@ -130,16 +130,25 @@ def test_a_bill_in_rupiah_is_read(program, name):
 
 
 @pytest.mark.parametrize("name", FORMATTED_TABLES)
-def test_a_foreign_cell_format_is_doubted(program, name):
+def test_a_foreign_cell_format_is_refused(program, name):
     address, headings, cells = FORMATTED_TABLES[name]
     begun(program)
     preview = Preview(program, write_formatted(headings, cells, "[$USD] #,##0.00"), address)
-    assert "format selnya menampilkan USD, tetapi angkanya dibaca sebagai rupiah" in preview.text
+    assert "dalam USD, padahal hanya rupiah yang dicakup; lihat format selnya" in preview.text
+    assert "Rp1.250" not in preview.text
+    assert "Rp30.000" not in preview.text
+
+
+def test_a_heading_that_says_rupiah_counts_before_the_format(program):
+    address, headings, cells = FORMATTED_TABLES["bill"]
+    begun(program)
+    preview = Preview(program, write_formatted([*headings[:-1], "Harga Satuan (Rp)"], cells, "[$$-409]#,##0"), address)
+    assert "Rp2.500" in preview.text
 
 
 @pytest.mark.parametrize("name", FORMATTED_TABLES)
 @pytest.mark.parametrize(
-    ("note", "warns"),
+    ("note", "is_foreign"),
     [
         ("*) Harga dalam USD", True),
         ("Mata uang;:;EUR", True),
@@ -147,24 +156,26 @@ def test_a_foreign_cell_format_is_doubted(program, name):
         ("Kurs USD 16.000", False),
     ],
 )
-def test_a_footnote_about_a_foreign_currency_warns(program, name, note, warns):
+def test_a_footnote_about_a_foreign_currency_refuses_the_amounts(program, name, note, is_foreign):
     address, headings, cells = FORMATTED_TABLES[name]
     begun(program)
     lines = [";".join(headings), ";".join(map(str, cells)), note]
     preview = Preview(program, "\n".join(lines), address)
-    assert ("menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah" in preview.text) is warns
+    assert ("padahal hanya rupiah yang dicakup; lihat “" in preview.text) is is_foreign
+    assert ("1 baris diambil" in preview.text) is not is_foreign
 
 
 def test_an_item_that_names_a_currency_is_no_footnote(program):
     preview = Preview(program, "Nama Paket;Pagu;Jenis Pengadaan\nLisensi dalam USD;480000000;Barang\n")
     assert "Lisensi dalam USD" in preview.text
-    assert "menyebut mata uang asing" not in preview.text
+    assert "hanya rupiah yang dicakup" not in preview.text
 
 
-def test_many_footnotes_about_a_currency_warn_once(program):
+def test_many_footnotes_about_a_currency_cite_the_first(program):
     notes = "".join(f"*) Harga butir {number} dalam USD\n" for number in range(30))
     preview = Preview(program, f"Nama Paket;Pagu;Jenis Pengadaan\nLisensi;30000;Barang\n{notes}")
-    assert preview.text.count("menyebut mata uang asing") == 1
+    assert "lihat “*) Harga butir 0 dalam USD”" in preview.text
+    assert "lihat “*) Harga butir 1 dalam" not in preview.text
 
 
 @pytest.mark.parametrize("number_format", ["[$Rp-421]#,##0", '"Rp"#,##0.00', "[$-421]#,##0"])
@@ -172,7 +183,7 @@ def test_a_format_of_rupiah_is_not(program, number_format):
     address, headings, cells = FORMATTED_TABLES["bill"]
     begun(program)
     preview = Preview(program, write_formatted(headings, cells, number_format), address)
-    assert "periksa mata uangnya" not in preview.text
+    assert "hanya rupiah yang dicakup" not in preview.text
     assert "Rp2.500" in preview.text
 
 
