@@ -250,7 +250,8 @@ def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match |
     """Adds what the status and the days of an entry say; None for a sanction that was never in force."""
     entry, source = (case.daftar_hitam or ())[number - 1], case.sumber_daftar_hitam
     status = parse_status(entry.get("status"))
-    revoked_on = entry.get("tanggal_status", date.min) if status == "dibatalkan" else date.max
+    # A revocation without a day of its own is known to hold only from the list's day.
+    revoked_on = entry.get("tanggal_status", source.get("tanggal", date.min)) if status == "dibatalkan" else date.max
     if revoked_on <= entry.get("mulai", date.min):
         return None
     first, last, doubt = entry.get("mulai", date.min), entry.get("selesai", date.max), ""
@@ -267,6 +268,8 @@ def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match |
             doubt = "menurut statusnya sanksi sudah berakhir, menurut tanggalnya belum"
     elif status == "dibatalkan":
         last = min(last, revoked_on - _DAY)
+        if "tanggal_status" not in entry:
+            doubt = "sanksinya dicabut, tetapi daftar tidak menyebut sejak kapan"
     elif status == "ditunda":
         doubt = "sanksinya ditunda"
     elif status is None:

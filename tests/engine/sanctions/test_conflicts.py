@@ -183,3 +183,11 @@ def earlier_engine(tmp_path_factory):
     facts = home / "perbup-balangan-21-2020/fakta.yaml"
     facts.write_text(facts.read_text("utf-8").replace("    tanya_bila_bertentangan: ya\n", ""), "utf-8")
     return Engine.from_directory(facts.parent)
+
+
+@pytest.mark.parametrize(("listed_on", "expected"), [("2026-12-01", "tanya"), ("2026-03-20", "tidak-masuk")])
+def test_a_revocation_without_a_day_clears_a_firm_only_from_the_day_of_its_list(listed_on, expected):
+    source = {"jumlah": 1, "tanggal": listed_on}
+    result = screen(FIRM, {**ENTRY, "status": "Dicabut"}, sumber_daftar_hitam=source)
+    assert verdict(result.to_dict()) == expected
+    assert ("tidak menyebut sejak kapan" in " ".join(result.peringatan)) is (expected == "tanya")
