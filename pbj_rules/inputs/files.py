@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from contextlib import suppress
-from functools import lru_cache
+from functools import lru_cache, partial
 from os import PathLike, fspath
 from pathlib import Path
 from typing import Final
@@ -28,11 +28,11 @@ _READ_ERRORS: Final[dict[type, tuple[str, str]]] = {
 _MAX_CACHED: Final = 250_000  # characters
 
 
-def read_file(path: str | PathLike[str], *, cached: bool = False) -> Node:
+def read_file(path: str | PathLike[str], *, cached: bool = False, may_be_pinned: bool = False) -> Node:
     """The tree of the file at ``path``; ``.json`` is read as JSON, anything else as YAML.
 
     ``cached``: share the tree between files with the same text; the caller must not change it. For rules and
-    declarations, most of which are unchanged when an office is reloaded.
+    declarations, most of which are unchanged when an office is reloaded. ``may_be_pinned``: see `read_yaml`.
 
     Raises InputError with every problem found: missing file, folder, no permission, too large, not
     UTF-8, not YAML or JSON, duplicate keys, unprintable characters, nesting too deep.
@@ -43,19 +43,19 @@ def read_file(path: str | PathLike[str], *, cached: bool = False) -> Node:
     text, is_json = text_in(_bytes_of(Path(path), name), name), name.lower().endswith(".json")
     if cached and len(text) <= _MAX_CACHED:
         with suppress(InputError):  # parsed again below, so that the errors name the file
-            return _parse_cached(text, is_json)
-    return read_text(text, name, is_json=is_json)
+            return _parse_cached(text, is_json, may_be_pinned)
+    return read_text(text, name, is_json=is_json, may_be_pinned=may_be_pinned)
 
 
 @lru_cache(maxsize=256)
-def _parse_cached(text: str, is_json: bool) -> Node:
-    return read_text(text, None, is_json=is_json)
+def _parse_cached(text: str, is_json: bool, may_be_pinned: bool) -> Node:
+    return read_text(text, None, is_json=is_json, may_be_pinned=may_be_pinned)
 
 
-def read_text(text: str, name: str | None, *, is_json: bool = False) -> Node:
-    """The tree of a text; ``name`` stands for the file in errors, None for none."""
+def read_text(text: str, name: str | None, *, is_json: bool = False, may_be_pinned: bool = False) -> Node:
+    """The tree of a text; ``name`` stands for the file in errors, None for none. See also `read_yaml`."""
     _check_signs(text, name, _NO_JSON if is_json else UNPRINTABLE)
-    read = read_json if is_json else read_yaml
+    read = read_json if is_json else partial(read_yaml, may_be_pinned=may_be_pinned)
     try:
         return read(text, name)
     except InputError:

@@ -57,7 +57,7 @@ def strip_version(node: Node, kind: str, file: str | None) -> Node:
 
 def read_versioned(path: str | PathLike[str], kind: str) -> Node:
     """Read a stored file without its version tag. Raises InputError."""
-    return strip_version(read_file(path, cached=True), kind, fspath(path))
+    return strip_version(read_file(path, cached=True, may_be_pinned=kind == "aturan"), kind, fspath(path))
 
 
 def allow_version(schema: dict[str, Any], kind: str) -> dict[str, Any]:

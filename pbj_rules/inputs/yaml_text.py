@@ -17,6 +17,7 @@ __all__ = ["read_yaml"]
 
 _NUMBER_STARTS: Final = frozenset("+-.0123456789")
 _DECIMALS: Final = re.compile(r"-+|[0-9]+ ?[%A-Za-z]*")
+_NUMBER_SIGN: Final = re.compile(r" #[0-9].*")
 _INTEGER: Final = re.compile(r"[-+]?[0-9]+")
 _FLOAT: Final = re.compile(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?")
 _NOT_A_NUMBER: Final = re.compile(r"[-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)")
@@ -34,9 +35,15 @@ _SHIFT: Final = 0x800
 _BACK: Final = {code + _SHIFT: code for code in range(0xD800, 0xE000)}
 
 
-def read_yaml(text: str, name: str | None) -> Node:
-    """The tree of a YAML text that was checked for characters; raises InputError with every problem found."""
-    return _Composer(name).compose(text)
+def read_yaml(text: str, name: str | None, *, may_be_pinned: bool = False) -> Node:
+    """The tree of a YAML text that was checked for characters; raises InputError with every problem found.
+
+    ``may_be_pinned``: a stored package may keep this text, and nobody can then mend a `#` that cuts a value short.
+    """
+    composer = _Composer(name)
+    if not may_be_pinned and _NUMBER_SIGN.search(text):
+        composer.lines = text.splitlines()
+    return composer.compose(text)
 
 
 class _Composer(Builder):
@@ -50,6 +57,7 @@ class _Composer(Builder):
         self.shifted = shifted
         self.anchors: dict[str, tuple[Node, int, int]] = {}
         self.last: yaml.ScalarEvent | None = None
+        self.lines: list[str] = []  # only where a value may be cut short
 
     def compose(self, text: str) -> Node:
         try:
@@ -89,9 +97,20 @@ class _Composer(Builder):
             message = f"koma dalam `{one_line(whole)}` dibaca sebagai pemisah isian, karena tertulis di dalam {{ }}"
             self.note(message, line, remedy=f'tulis dalam tanda kutip: "{one_line(whole)}"')
             node = Node(whole, line)
+        if self.lines and isinstance(node.value, str) and not event.style:
+            self._check_number_sign(event, line)
         self.last = event
         self.count(1, line)
         self._place(node, 0, event.anchor)
+
+    def _check_number_sign(self, event: yaml.ScalarEvent, line: int) -> None:
+        """Refuse a text such as `Paket #2`, whose end YAML takes for a comment."""
+        end = event.end_mark
+        rest = end and _NUMBER_SIGN.match(self.lines[end.line], end.column)
+        if rest:
+            whole = one_line(event.value + rest[0].rstrip())
+            message = f"`{one_line(rest[0].strip())}` sesudah `{one_line(event.value)}` dibaca sebagai komentar"
+            self.note(message, line, remedy=f'tulis dalam tanda kutip: "{whole}"; untuk komentar, beri spasi sesudah #')
 
     def _join_at_comma(self, event: yaml.ScalarEvent) -> str:
         """Return the number that a flow mapping split at its comma, if this key is its second half."""
