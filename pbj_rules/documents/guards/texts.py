@@ -12,6 +12,7 @@ from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip
 from pbj_rules.engine.result import EMPTY_TEXT, GARBLED_TEXT, ODD_ID, Pemeriksaan
 from pbj_rules.values.formatting import NIK_DIGITS, NIP_DIGITS, NO_NIP, kapital_awal, keep_digits, npwp
 from pbj_rules.values.npwp import has_assumed_zeros, parse_mask
+from pbj_rules.values.text import drop_sizes
 
 __all__ = ["TEXT_KINDS", "doubt_text", "find_id_kind", "is_empty_text", "list_invalid"]
 
@@ -82,6 +83,7 @@ def _is_garbled(text: str) -> bool:
     """Return whether a text has a replacement character, or is UTF-8 that was read as Windows-1252."""
     if text.isascii():
         return False
+    text = drop_sizes(text)
     with suppress(UnicodeError):
         return text.encode("cp1252").decode() != text
     return "\ufffd" in text

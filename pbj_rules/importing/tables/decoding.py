@@ -7,6 +7,8 @@ from typing import BinaryIO, Final
 
 from charset_normalizer import CharsetMatch, from_bytes
 
+from pbj_rules.values.text import drop_sizes
+
 __all__ = ["describe_encoding", "find_encoding"]
 
 # Left to choose among all encodings, the library reads the "½" of a Windows file as "Į".
@@ -21,6 +23,8 @@ def find_encoding(file: BinaryIO) -> str | None:
         has_zeros = b"\0" in block
         if has_zeros or not block.isascii():  # plain ASCII tells nothing
             encodings = _NARROW + _WIDE if has_zeros else _NARROW
+            if not has_zeros and drop_sizes(block.decode("latin-1")).isascii():
+                encodings = ["cp1252"]  # the library stops at valid UTF-8, in which `Ø½` is an Arabic letter
             matches = from_bytes(block, cp_isolation=encodings, threshold=inf, preemptive_behaviour=False)
             return min(matches, key=_count_odd_letters).encoding if matches else None
     return "utf_8"

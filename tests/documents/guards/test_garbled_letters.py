@@ -15,7 +15,9 @@ def test_garbled_letters_are_doubted(text):
     assert list_findings(with_values(AUDIT, {PLACE: text})) == [("huruf-rusak", "periksa", PLACE)]
 
 
-@pytest.mark.parametrize("text", ["Pipa Ø 4 inci", "Pasir 3 m³", "Café “Contoh” ±5°", "SÃO PAULO", "你好"])
+@pytest.mark.parametrize(
+    "text", ["Pipa Ø 4 inci", "Pipa Ø½ inci", "2×¾", "Pasir 3 m³", "Café “Contoh” ±5°", "SÃO PAULO", "你好"]
+)
 def test_other_letters_than_ascii_are_not_doubted(text):
     assert list_findings(with_values(AUDIT, {PLACE: text})) == []
 

@@ -17,6 +17,7 @@ ENCODED_TWICE = BILL.encode().decode("cp1252").encode("utf-8-sig")
 MACINTOSH = b"nama;npwp;mulai;selesai\rCV\xcaKenanga\xcaContoh;;16/02/2026;15/02/2027\r"
 PLAIN = ["Pasir urug", "Semen 50 kg", "CV Contoh Jaya", "12", "250.000", "buah", "m", "16/02/2026"]
 SPECIAL = ["m²", "m³", "Pipa Ø 4", "½ inci", "¾", "Café", "“Maju”", "90°", "± 5", "2 × 3", "A – B", "µm", "Jum’at", "é"]
+SPECIAL += ["Pipa Ø½ inci", "2×¾", "Ø\xa04"]  # their bytes in Windows-1252 are valid UTF-8 too
 ENCODINGS = ["utf-8", "utf-8-sig", "cp1252", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
 
 
@@ -43,6 +44,11 @@ def test_a_drawn_table_reads_as_its_text(encoding, length, draws):
         source = open_source(text.encode(encoding))
         assert read_cells(source) == list(map(tuple, table)), text[:200]
         assert (GUESSED in "".join(source.notes)) is (encoding == "cp1252")
+
+
+@pytest.mark.parametrize("text", ["Kitab رياض الصالحين", "Tahanan 5 Ω", "Mutu ≥ K-225"])
+def test_utf_8_with_letters_that_windows_lacks_stays_utf_8(text):
+    assert read_cells(open_source(f"uraian;satuan\n{text};buah".encode()))[1] == (text, "buah")
 
 
 def test_a_table_in_the_ms_dos_code_page_is_refused_or_reported():
