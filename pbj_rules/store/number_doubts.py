@@ -54,15 +54,12 @@ def describe_doubts(
     number: int,
     *,
     typed: bool,
-    roster: Roster | None = None,
+    roster: Roster,
 ) -> str:
     """Return what is doubtful about the running number of a paper that is not stored yet; empty if nothing is.
 
-    ``roster``: the units with the profile applied, if they are loaded already.
+    ``roster``: the units with the profile applied.
     """
-    if roster is None:
-        roster = Roster.load(connection)
-        roster.apply_profile(profile)
     unit = roster.add(letter.office)
     own = NUMBERS.c.kasus.in_(select(CASES.c.id).where(CASES.c.nama == letter.case))
     being_issued = own & (NUMBERS.c.asal == "") & ~exists().where(SAME_PAPER).correlate(NUMBERS)

@@ -205,10 +205,13 @@ class Numbering:
 
     def question_number(self, letter: Letter, profile: Profile, *, typed: bool) -> str:
         """See `SeriesSource`."""
-        given = self.given(CASES.c.nama == letter.case, _is_of(NUMBERS, letter))[:1]
-        return "".join(
-            describe_doubts(self.connection, profile, letter, one.year, one.number, typed=typed) for one in given
-        )
+        given = self.given(CASES.c.nama == letter.case, _is_of(NUMBERS, letter))
+        if not given:
+            return ""
+        roster = Roster.load(self.connection)
+        roster.apply_profile(profile)
+        first = given[0]
+        return describe_doubts(self.connection, profile, letter, first.year, first.number, typed=typed, roster=roster)
 
     def keep_paper(self, paper: IssuedPaper, content: bytes, *, may_repeat: bool = False) -> None:
         """See `SeriesSource`."""

@@ -168,7 +168,7 @@ def test_one_blacklist_answers_for_every_case(tmp_path: Path) -> None:
     source = tmp_path / "kasus.jsonl"
     source.write_text(lines_of([REGISTRATION, later, {**REGISTRATION, "daftar_hitam": []}, denied]))
     *told, contradicted = batch(source, "--daftar-hitam", str(blacklist))
-    assert [one["status"] for one in told] == ["ditolak", "menunggu", "ditolak"]
+    assert [result["status"] for result in told] == ["ditolak", "menunggu", "ditolak"]
     assert [one["kode"] for one in contradicted["kesalahan"]] == ["jawaban-bertentangan"]
 
 

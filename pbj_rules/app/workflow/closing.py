@@ -125,7 +125,7 @@ def list_payments(package: Package) -> dict[str, str]:
 def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] | None) -> dict[str, bool]:
     """Raises InputError unless every payment, and nothing else, is answered."""
     if paid is not None and not isinstance(paid, Mapping):
-        return dict.fromkeys(payments, paid is not False)
+        return dict.fromkeys(payments, paid)
     answers = {PaperKey.from_name(name).name: answer for name, answer in (paid or {}).items()}
     if unknown := sorted(answers.keys() - payments.keys()):
         message = f"`{unknown[0]}` bukan pembayaran yang terbit dalam paket ini"

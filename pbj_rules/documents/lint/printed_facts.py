@@ -12,8 +12,7 @@ _PREFIX = "fakta."
 
 def list_printed_facts(templates: TemplateFolder) -> dict[str, dict[str, bool]]:
     """Return the facts of each own paper, each with whether it is read whatever the template's conditions say."""
-    rules = (*templates.ended_rules, templates.rules)
-    if not any(regulation is not None and regulation.calculates for regulation in rules):
+    if not any(regulation.calculates for regulation in templates.own_rules):
         return {}
     printed = {}
     for paper in templates.own_files:

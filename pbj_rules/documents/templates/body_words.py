@@ -12,6 +12,7 @@ from attrs import Factory, define
 from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.templates.jinja.printout import GUARD
 from pbj_rules.documents.templates.labels import DICTUM, read_label
+from pbj_rules.values.text import drop_spaces
 
 VALUE_SIGN: Final = "…"
 EMBEDDED: Final = "_pbj_dimuat"  # the bookmark at which another paper's template begins
@@ -109,7 +110,7 @@ def _is_dictum_label(paragraph: Paragraph) -> bool:
 
 def squeeze(text: str) -> str:
     """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
-    return "".join(_BLANK.sub("[]", text).split())
+    return drop_spaces(_BLANK.sub("[]", text))
 
 
 def spell(words: Iterable[Piece]) -> str:

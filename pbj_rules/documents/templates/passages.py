@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from pbj_rules.documents.templates.body_words import Paragraph, Piece, spell, split_words
 from pbj_rules.documents.templates.body_writing import is_simple
 from pbj_rules.documents.templates.jinja.printing import properties_at
 from pbj_rules.documents.templates.looks import copy_properties
+from pbj_rules.values.text import match_words
 
 
 class WordSpan(NamedTuple):
@@ -26,7 +26,7 @@ def compare_words(old: list[str], new: list[str]) -> Iterator[tuple[int, int, st
     head = _count_same(old, new)
     tail = _count_same(old[head:][::-1], new[head:][::-1])
     old, new = old[head : len(old) - tail], new[head : len(new) - tail]
-    for kind, start, end, new_start, new_end in SequenceMatcher(str.isspace, old, new).get_opcodes():
+    for kind, start, end, new_start, new_end in match_words(old, new).get_opcodes():
         if kind != "equal":
             yield head + start, head + end, "".join(new[new_start:new_end])
 

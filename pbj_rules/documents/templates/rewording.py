@@ -36,6 +36,7 @@ from pbj_rules.documents.templates.passages import (
     replace_passage,
 )
 from pbj_rules.documents.templates.printed_lines import has_passage, is_replaced, join_printed, list_lines_of
+from pbj_rules.values.text import drop_spaces
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
@@ -206,11 +207,11 @@ class Wording:
 
     def _describe_edit(self, before: str, old: str, after: str, new: str, twins: int) -> Rewording:
         words = self._find_printed(before + old + after, twins).versions[-1]
-        ends = list(accumulate(len(_squeeze(word.text)) for word in words))
-        first, last = len(_squeeze(before)), len(_squeeze(before + old))
+        ends = list(accumulate(len(drop_spaces(word.text)) for word in words))
+        first, last = len(drop_spaces(before)), len(drop_spaces(before + old))
         start = max(sum(end <= first for end in ends) - _CONTEXT, 0)
         end = min(sum(end < last for end in ends) + 1 + _CONTEXT, len(words))
-        lead, tail = (len(_squeeze(_print(part))) for part in (words[:start], words[end:]))
+        lead, tail = (len(drop_spaces(_print(part))) for part in (words[:start], words[end:]))
         wanted = _drop_letters(before, lead) + new + _drop_letters(after[::-1], tail)[::-1]
         change = Rewording(spell(words[start:end]).strip(), _hide_values(wanted, words[start:end]).strip() or None)
         change = self._count_passage(change, words, start)
@@ -234,8 +235,8 @@ class Wording:
         return self._add_anchor(change, words)
 
     def _find_printed(self, text: str, twins: int) -> Paragraph:
-        printed = _squeeze(text)
-        same = [paragraph for paragraph in self.paragraphs if _squeeze(paragraph.text) == printed]
+        printed = drop_spaces(text)
+        same = [paragraph for paragraph in self.paragraphs if drop_spaces(paragraph.text) == printed]
         if not printed or twins >= len(same):
             raise NotChangeableError(_LAYOUT)
         return same[twins]
@@ -274,7 +275,9 @@ class Wording:
             return is_replaced(list_lines_of(self.paragraphs), change.semula, change.menjadi or "")
         if not change.menjadi:
             return not paragraph.text
-        if _squeeze(change.menjadi) == _squeeze(change.semula):  # a split, and its words are still in one paragraph
+        if drop_spaces(change.menjadi) == drop_spaces(
+            change.semula
+        ):  # a split, and its words are still in one paragraph
             return False
         following = list_lines_of(self.paragraphs[self.paragraphs.index(paragraph) :])
         return is_replaced(following[: len(change.menjadi.splitlines())], change.semula, change.menjadi)
@@ -461,7 +464,3 @@ def _drop_letters(text: str, count: int) -> str:
 
 def _print(words: Sequence[Piece]) -> str:
     return "".join(word.text for word in words)
-
-
-def _squeeze(text: str) -> str:
-    return "".join(text.split())

@@ -28,7 +28,7 @@ def marked(text: str, other: str) -> Iterator[tuple[str, str]]:
 
 def _marked(text: str, other: str) -> Iterator[tuple[str, str]]:
     words, others = (re.findall(r"\s+|\S+\s*", one) for one in (text, other))
-    matcher = match_words(words, others)
+    matcher = match_words(map(str.strip, words), map(str.strip, others))
     if matcher.ratio() < _ALIKE:
         yield text, ""
         return

@@ -55,7 +55,8 @@ def _split(text: str) -> list[str]:
 
 
 def _mark_words(old: Sequence[str], new: Sequence[str]) -> Iterator[Stretch]:
-    for kind, start, end, new_start, new_end in match_words(old, new).get_opcodes():
+    matcher = match_words(map(str.strip, old), map(str.strip, new))
+    for kind, start, end, new_start, new_end in matcher.get_opcodes():
         if kind != "equal" and end > start:
             yield Stretch("dihapus", "".join(old[start:end]))
         if new_end > new_start:

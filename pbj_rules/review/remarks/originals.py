@@ -135,7 +135,7 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     body, anchors = placed(pages[BODY].decode(), printout)
     pages = {name: swapped(name, data, CODE_MARK, code) for name, data in {**pages, BODY: body.encode()}.items()}
     texts = [""] * len(printed)
-    stories = [_read_marks(one, texts) for one in read_stories({**made.compiled.files, **pages}, BODY)]
+    stories = [_read_marks(story, texts) for story in read_stories({**made.compiled.files, **pages}, BODY)]
     of = made.production
     name = of.id if of.number == 1 else of.key.name
     rows = Counter(row.rpartition("[")[0] for row in {one.place.rpartition("]")[0] for one in printed} if row)
@@ -157,7 +157,9 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     comments = write_comments(explainer, anchors, state.profile, [*findings, *describe_provisional(draft)])
     comments += write_comments(explainer, anchors, state.profile, [])
     notes += [" ".join(" ".join(comment).split()) for comment in comments]
-    notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.files.get(COMMENTS, b"<none/>")))
+    notes += (
+        " ".join(read_comment(comment).split()) for comment in parse(made.compiled.files.get(COMMENTS, b"<none/>"))
+    )
     template = made.compiled.path
     files = (template, *used_blocks(template, state.profile.templates.blocks_of(template)))
     clauses = _find_clauses(state, made)

@@ -80,7 +80,7 @@ class VariableOrigins:
     def _trace_calculations(self, production: Production) -> list[ValueSource]:
         """Return the values from which rules had calculated anything when a paper is made."""
         places: dict[str, None] = {}
-        for rules in self.common.typed.fields.list_own_rules():
+        for rules in self.common.typed.fields.own_rules:
             for decision in production.conclusions.standing.values():
                 places |= dict.fromkeys(list_calculation_places(decision, rules, self.common.case))
         return [self._trace_input(place) for place in places]
