@@ -75,7 +75,7 @@ turunan:
   pemilik_rekening: {judul: nama pemilik rekening baru, pakai: {yang_ada: [rekening_baru.atas_nama, pemenang.nama]}}
   ganti_wakil: {tabel: {baris: [{bila: {wakil_baru.nama: {ada: ya}}, maka: 1}, {bila: {wakil_baru.jabatan: {ada: ya}}, maka: 1}, {maka: 0}]}}
   banyak_terdahulu: {banyak: {dari: sebelumnya.adendum_kontrak}}
-  ke: {hitung: {tambah: [banyak_terdahulu, 1]}}
+  ke: {nilai: banyak_terdahulu + 1}
   perubahan:
     setiap:
       dari: perubahan
@@ -102,10 +102,10 @@ turunan:
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}
   # Yang dipakai pemeriksaan bersama terakhir, kecuali adendum terdahulu sudah memuatnya.
   lapangan_terdahulu: {saring: {dari: sebelumnya.adendum_kontrak, kolom: sebab, sama: [kondisi lapangan]}}
-  jeda_pemeriksaan: {hari: {dari: lapangan_terdahulu.tanggal, sampai: sebelumnya.ba_pemeriksaan_bersama.tanggal}}
+  jeda_pemeriksaan: {nilai: hari dari lapangan_terdahulu.tanggal sampai sebelumnya.ba_pemeriksaan_bersama.tanggal}
   belum_dimuat: {menurut: {nilai: jeda_pemeriksaan, isi: {"0": 0}, lain: 1}}
   banyak_pemeriksaan: {banyak: {dari: sebelumnya.ba_pemeriksaan_bersama}}
-  pemeriksaan_ke: {hitung: {tambah: [banyak_pemeriksaan], kali: [karena_lapangan, belum_dimuat]}}
+  pemeriksaan_ke: {nilai: banyak_pemeriksaan kali karena_lapangan kali belum_dimuat}
   pengukuran: {ambil: {dari: sebelumnya.ba_pemeriksaan_bersama, kolom: pengukuran, ke: pemeriksaan_ke}}
   terukur:
     setiap:
@@ -156,7 +156,7 @@ turunan:
     setiap:
       dari: volume
       turunan:
-        beda: {hitung: {tambah: [menjadi], kurang: [semula]}}
+        beda: {nilai: menjadi dikurangi semula}
         # Butirnya dikenali dari uraian dan volume semula. Kontrak boleh memuat butir senama dengan harga lain.
         diubah_senama: {saring: {dari: volume_terdahulu, kolom: uraian, seperti: uraian}}
         diubah: {saring: {dari: diubah_senama, kolom: menjadi, seperti: semula}}
@@ -175,19 +175,25 @@ turunan:
               - {bila: {barang_kontrak.uraian: {ada: ya}}, maka: tidak ada}
               - maka: kontrak tanpa rincian
         harga_berubah: {tabel: {baris: [{bila: {harga_satuan: {bukan: harga_lama}}, maka: 1}, {maka: 0}]}}
-        jumlah_semula: {hitung: {tambah: [harga_lama], kali: [semula]}}
-        jumlah_menjadi: {hitung: {tambah: [harga_satuan], kali: [menjadi]}}
-        beda_jumlah: {hitung: {tambah: [jumlah_menjadi], kurang: [jumlah_semula]}}
-        selisih_harga: {hitung: {tambah: [beda_jumlah]}} # tanpa `kurang`: salinan lama berkas ini akan mewarisinya
+        jumlah_semula: {nilai: harga_lama kali semula}
+        jumlah_menjadi: {nilai: harga_satuan kali menjadi}
+        beda_jumlah: {nilai: jumlah_menjadi dikurangi jumlah_semula}
+        selisih_harga: {nilai: beda_jumlah} # tanpa `kurang`: salinan lama berkas ini akan mewarisinya
   selisih_nilai: {jumlah: {dari: perubahan_volume, kolom: selisih_harga}}
   nilai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
-  permil_butir: {hitung: {tambah: [kontrak.jumlah_barang], kali: [1000], bagi: [kontrak.nilai_sebelum_ppn], desimal: 0}}
-  ppn_atas_selisih: {hitung: {tambah: [selisih_nilai], kali: [kontrak.ppn], bagi: [kontrak.nilai_sebelum_ppn]}}
-  permil_dengan_ppn: {hitung: {tambah: [kontrak.jumlah_barang], kali: [1000], bagi: [kontrak.nilai], desimal: 0}}
+  permil_butir:
+    nilai: kontrak.jumlah_barang kali 1000 dibagi kontrak.nilai_sebelum_ppn
+    pembulatan: terdekat
+    bila_pembagi_nol: 0
+  ppn_atas_selisih:
+    nilai: selisih_nilai kali kontrak.ppn dibagi kontrak.nilai_sebelum_ppn
+    bulat_seperti: [selisih_nilai, kontrak.nilai_sebelum_ppn]
+    bila_pembagi_nol: 0
+  permil_dengan_ppn: {nilai: kontrak.jumlah_barang kali 1000 dibagi kontrak.nilai, pembulatan: terdekat, bila_pembagi_nol: 0}
   harga_semula: {jumlah: {dari: perubahan_volume, kolom: jumlah_semula}}
   # Dibagi 2000, supaya selisih di bawah Rp1.000 ke arah mana pun menjadi 0.
-  sisa_sebelum_ppn: {hitung: {tambah: [kontrak.nilai_sebelum_ppn], kurang: [harga_semula], bagi: [2000], desimal: 0}}
-  sisa_dengan_ppn: {hitung: {tambah: [kontrak.nilai], kurang: [harga_semula], bagi: [2000], desimal: 0}}
+  sisa_sebelum_ppn: {nilai: (kontrak.nilai_sebelum_ppn dikurangi harga_semula) dibagi 2000, pembulatan: terdekat}
+  sisa_dengan_ppn: {nilai: (kontrak.nilai dikurangi harga_semula) dibagi 2000, pembulatan: terdekat}
   dasar_harga: # menurut jumlah daftar harga, dalam satu persen; lalu menurut volume semula, bila mencakup seluruh kontrak
     judul: termasuk tidaknya PPN dalam harga satuan
     tabel:
@@ -197,9 +203,9 @@ turunan:
         - {bila: {sisa_sebelum_ppn: {ada: ya, sama: [0]}}, maka: sebelum PPN}
         - {bila: {sisa_dengan_ppn: {ada: ya, sama: [0]}}, maka: termasuk PPN}
         - maka: tidak diketahui
-  nilai_ditambah_ppn: {judul: nilai baru bila PPN ditambahkan, hitung: {tambah: [nilai_semula, selisih_nilai, ppn_atas_selisih]}}
+  nilai_ditambah_ppn: {judul: nilai baru bila PPN ditambahkan, nilai: nilai_semula + selisih_nilai + ppn_atas_selisih}
   # Di atas rumusnya sendiri, `nilai_baru` adalah yang diketik.
-  beda_diketik: {hitung: {tambah: [nilai_baru], kurang: [nilai_ditambah_ppn], bagi: [2000], desimal: 0}}
+  beda_diketik: {nilai: (nilai_baru dikurangi nilai_ditambah_ppn) dibagi 2000, pembulatan: terdekat}
   ppn_selisih:
     judul: PPN atas perubahan volume
     tabel:
@@ -208,10 +214,10 @@ turunan:
         - bila: {selisih_nilai: {ada: ya, selain: [0]}, dasar_harga: tidak diketahui, beda_diketik: {ada: ya, sama: [0]}}
           maka: "{ppn_atas_selisih}"
         - maka: 0
-  selisih_dengan_ppn: {hitung: {tambah: [selisih_nilai, ppn_selisih]}}
-  nilai_baru: {hitung: {tambah: [nilai_semula, selisih_dengan_ppn]}}
-  beda_nilai: {hitung: {tambah: [nilai_baru], kurang: [nilai_semula]}}
-  persen_awal: {hitung: {tambah: [nilai_baru], kali: [100], bagi: [kontrak.nilai], desimal: 2}}
+  selisih_dengan_ppn: {nilai: selisih_nilai + ppn_selisih}
+  nilai_baru: {nilai: nilai_semula + selisih_dengan_ppn}
+  beda_nilai: {nilai: nilai_baru dikurangi nilai_semula}
+  persen_awal: {nilai: nilai_baru kali 100 dibagi kontrak.nilai, desimal: 2, bila_pembagi_nol: 0}
   selesai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.selesai_baru, kontrak.selesai]}}
   karena_kahar: {menurut: {nilai: sebab, isi: {keadaan kahar: 1}, lain: 0}}
   # Berita acaranya disebut sejauh kasus memuatnya.
@@ -225,15 +231,15 @@ turunan:
           maka: "{sebelumnya.ba_keadaan_kahar.tanggal}"
   nomor_kahar:
     tabel: {baris: [{bila: {sebelumnya.ba_keadaan_kahar.nomor: {ada: ya}}, maka: "{sebelumnya.ba_keadaan_kahar.nomor}"}]}
-  hari_terhenti: {hitung: {tambah: [sebelumnya.ba_keadaan_kahar.tambahan_hari], kali: [karena_kahar]}}
-  selesai_baru: {tanggal: {sesudah: selesai_semula, hari: hari_terhenti}}
-  tambahan_hari: {hari: {dari: selesai_semula, sampai: selesai_baru}}
-  pengurangan_hari: {hari: {dari: selesai_baru, sampai: selesai_semula}}
+  hari_terhenti: {nilai: sebelumnya.ba_keadaan_kahar.tambahan_hari kali karena_kahar}
+  selesai_baru: {nilai: selesai_semula + hari_terhenti hari kalender}
+  tambahan_hari: {nilai: hari dari selesai_semula sampai selesai_baru}
+  pengurangan_hari: {nilai: hari dari selesai_baru sampai selesai_semula}
   # Pemberian kesempatan memberi waktu, tetapi tidak membebaskan dari denda.
   bebas_denda: {menurut: {nilai: sebab, isi: {pemberian kesempatan: 0}, lain: 1}}
-  hari_tanpa_denda: {hitung: {tambah: [tambahan_hari], kurang: [pengurangan_hari], kali: [bebas_denda]}}
+  hari_tanpa_denda: {nilai: (tambahan_hari dikurangi pengurangan_hari) kali bebas_denda}
   tanpa_denda_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
-  tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
+  tanpa_denda_sampai: {nilai: tanpa_denda_semula + hari_tanpa_denda hari kalender}
   jaminan_pelaksanaan: {saring: {dari: jaminan_tercatat, kolom: jenis, sama: [pelaksanaan]}}
   masa_dinilai:
     setiap:
@@ -255,7 +261,7 @@ turunan:
   jaminan_mencakup: {tabel: {baris: [{bila: {jaminan_semula: {ada: ya, sejak: selesai_baru}}, maka: "{jaminan_semula}"}]}}
   titik_tolak: {pakai: {yang_ada: [jaminan_mencakup, jaminan_disyaratkan]}}
   hari_jaminan: {tabel: {baris: [{bila: {jaminan_mencakup: {ada: ya}}, maka: 0}, {maka: "{tambahan_hari}"}]}}
-  jaminan_baru: {tanggal: {sesudah: titik_tolak, hari: hari_jaminan}}
+  jaminan_baru: {nilai: titik_tolak + hari_jaminan hari kalender}
   jaminan_cukup: {tabel: {baris: [{bila: {jaminan_mencakup: {ada: ya, sejak: jaminan_baru}}, maka: 1}, {maka: 0}]}}
   # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
   banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
@@ -316,9 +322,12 @@ turunan:
       dari: kontrak.termin
       bila_ada: bertermin
       turunan:
-        jumlah_semula: {judul: jumlah termin semula, hitung: {tambah: [nilai_semula], kali: [persen], bagi: [100]}}
-        jumlah_baru: {judul: jumlah termin setelah adendum, hitung: {tambah: [nilai_baru], kali: [persen], bagi: [100]}}
-  retensi_baru: {judul: retensi setelah adendum, hitung: {tambah: [nilai_baru], kali: [kontrak.retensi_persen], bagi: [100]}}
+        jumlah_semula: {judul: jumlah termin semula, nilai: nilai_semula kali persen dibagi 100, bulat_seperti: [nilai_semula]}
+        jumlah_baru: {judul: jumlah termin setelah adendum, nilai: nilai_baru kali persen dibagi 100, bulat_seperti: [nilai_baru]}
+  retensi_baru:
+    judul: retensi setelah adendum
+    nilai: nilai_baru kali kontrak.retensi_persen dibagi 100
+    bulat_seperti: [nilai_baru]
   nilai_dipegang: {jumlah: {dari: pelaksanaan_dipegang, kolom: nilai}}
   nilai_jaminan_awal: {tabel: {baris: [{bila: {nilai_dipegang: {ada: ya, di_atas: 0}}, maka: "{nilai_dipegang}"}]}}
   jaminan_terdahulu: # dihitung di bawah; nol hanya bila di sana kosong
@@ -332,7 +341,7 @@ turunan:
         # Tanpa jaminan yang tercatat, yang diketahui hanya nilai yang disyaratkan.
         - {bila: {jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: 0}}, maka: "{jaminan_terdahulu.nilai_jaminan_baru}"}
         - {bila: {sebelumnya.sppbj.jaminan_nilai: {ada: ya, di_atas: 0}}, maka: "{sebelumnya.sppbj.jaminan_nilai}"}
-  jaminan_sebanding: {hitung: {tambah: [nilai_baru], kali: [menurut_aturan.jaminan_pelaksanaan_persen], bagi: [100]}}
+  jaminan_sebanding: {nilai: nilai_baru kali menurut_aturan.jaminan_pelaksanaan_persen, bulat_seperti: [nilai_baru]}
   mungkin_berjaminan:
     tabel:
       baris:

@@ -23,5 +23,5 @@ isian:
       semula: {judul: semula, tipe: teks}
       menjadi: {judul: menjadi, tipe: teks}
 turunan:
-  nomor_adendum: {hitung: {tambah: [naskah_ke]}}
+  nomor_adendum: {nilai: naskah_ke}
   perubahan: {pakai: {yang_ada: [sebelumnya.usulan_perubahan.perubahan]}}

@@ -34,7 +34,7 @@ turunan:
   tak_terunduh: {tabel: {baris: [{bila: {kode_sebab: penawaran-tidak-dapat-diunduh}, maka: true}, {maka: false}]}}
   banyak_penawar: {banyak: {dari: penawar}}
   banyak_gugur: {banyak: {dari: penawar_gugur}}
-  banyak_tersisa: {hitung: {tambah: [banyak_penawar], kurang: [banyak_gugur]}}
+  banyak_tersisa: {nilai: banyak_penawar dikurangi banyak_gugur}
   semua_gugur:
     judul: semua penawaran dalam naskah ini gugur
     tabel: {baris: [{bila: {pemilih: {ada: tidak}, banyak_tersisa: {ada: ya, sampai: 0}}, maka: true}, {maka: false}]}

@@ -17,10 +17,10 @@ isian:
   kerusakan: {judul: kerusakan atas hasil pekerjaan, tipe: paragraf, wajib: false}
   tambahan_hari: {judul: hari yang hilang, tipe: jumlah}
 turunan:
-  tambahan_hari: {hari: {dari: mulai, sampai: berakhir}}
+  tambahan_hari: {nilai: hari dari mulai sampai berakhir}
   kemajuan: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
   tanggal_pemeriksaan: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: tanggal}}
-  selang_hari: {judul: lama keadaan kahar, hari: {dari: mulai, sampai: berakhir}}
+  selang_hari: {judul: lama keadaan kahar, nilai: hari dari mulai sampai berakhir}
   menurut_tanggal:
     tabel:
       baris:

@@ -23,7 +23,7 @@ isian:
       sebab: {judul: sebab tidak dapat dibuka, tipe: paragraf}
   catatan: {judul: catatan pembukaan, tipe: paragraf, wajib: false}
 turunan: # dengan dua file, harga dibuka pada pembukaan kedua
-  langkah: {judul: pembukaan keberapa, hitung: {tambah: [naskah_ke], kali: [penilaian.harga_terpisah]}}
+  langkah: {judul: pembukaan keberapa, nilai: naskah_ke kali penilaian.harga_terpisah}
   file_dibuka: {judul: file yang dibuka, menurut: {nilai: langkah, isi: {"1": file I (administrasi dan teknis), "2": file II (harga)}}}
   harga_dibuka: {menurut: {nilai: langkah, isi: {"0": 1, "1": 0, "2": 1}}}
   penawar_dibuka: {judul: penawaran yang harganya dibuka, saring: {dari: penawar, kolom: harga_tertutup, selain: [true]}}

@@ -37,9 +37,9 @@ turunan:
         satuan: {pakai: {yang_ada: [butir.satuan]}}
         kontrak: {pakai: {yang_ada: [butir.kuantitas]}}
         harga_satuan: {pakai: {yang_ada: [butir.harga_satuan]}}
-        selisih: {hitung: {tambah: [lapangan], kurang: [kontrak]}}
+        selisih: {nilai: lapangan dikurangi kontrak}
         perubahan: {menurut: {nilai: selisih, isi: {"0": tetap}, sejak: {"0": bertambah}, lain: berkurang}}
-        nilai: {hitung: {tambah: [selisih], kali: [harga_satuan]}}
+        nilai: {nilai: selisih kali harga_satuan}
   berubah: {judul: volume yang berubah, saring: {dari: pengukuran, kolom: perubahan, sama: [bertambah, berkurang]}}
   banyak_berubah: {banyak: {dari: berubah}}
   nilai_perubahan: {jumlah: {dari: berubah, kolom: nilai}}

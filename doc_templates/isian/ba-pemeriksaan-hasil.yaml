@@ -40,14 +40,14 @@ turunan:
         senama: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
         banyak_senama: {banyak: {dari: senama}}
         tunggal: {menurut: {nilai: banyak_senama, isi: {"1": 1}, lain: 0}}
-        butir_ke: {hitung: {tambah: [tunggal], kali: [ada_adendum]}}
+        butir_ke: {nilai: tunggal kali ada_adendum}
         kuantitas_kini: {ambil: {dari: senama, kolom: kuantitas, ke: butir_ke}}
         volume_kini: {kalimat: {bunyi: "{kuantitas_kini} {senama.satuan}"}}
         volume_kontrak: {pakai: {yang_ada: [volume_kini, lalu.volume_kontrak, volume_butir]}}
         satuan_tertulis: {satuan: {dari: volume_diterima}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
-        banyak_dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
-        banyak_diterima: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
+        banyak_dipesan: {nilai: 1 kali volume_kontrak, desimal: 12}
+        banyak_diterima: {nilai: 1 kali volume_diterima, desimal: 12}
         tak_terhitung:
           tabel:
             baris:

@@ -29,7 +29,7 @@ isian:
   rencana: {judul: kemajuan menurut jadwal dalam persen, tipe: bilangan}
   catatan_mutu: {judul: hasil pemeriksaan mutu, tipe: paragraf, dinilai: true}
 turunan:
-  ke: {hitung: {tambah: [naskah_ke]}}
+  ke: {nilai: naskah_ke}
   pekerjaan:
     setiap:
       dari: pekerjaan
@@ -38,30 +38,34 @@ turunan:
         uraian: {pakai: {yang_ada: [butir.uraian]}}
         lalu: {pakai: {yang_ada: [dahulu.kini, 0]}}
         berat: {pakai: {yang_ada: [bobot, butir.jumlah]}}
-        berat_kini: {hitung: {tambah: [berat], kali: [kini]}}
+        berat_kini: {nilai: berat kali kini, desimal: 2}
   berat_seluruhnya: {jumlah: {dari: pekerjaan, kolom: berat}}
   berat_terpasang: {jumlah: {dari: pekerjaan, kolom: berat_kini}}
-  kemajuan: {hitung: {tambah: [berat_terpasang], bagi: [berat_seluruhnya], desimal: 2}}
+  kemajuan: {nilai: berat_terpasang dibagi berat_seluruhnya, desimal: 2, bila_pembagi_nol: 0}
   tabel_kemajuan:
     setiap:
       dari: pekerjaan
       turunan:
-        persen_bobot: {hitung: {tambah: [berat], kali: [100], bagi: [berat_seluruhnya], desimal: 2}}
-        tertimbang: {hitung: {tambah: [berat_kini], bagi: [berat_seluruhnya], desimal: 2}}
-  selisih: {hitung: {tambah: [kemajuan], kurang: [rencana]}}
-  tertinggal: {hitung: {tambah: [rencana], kurang: [kemajuan]}}
+        persen_bobot: {nilai: berat kali 100 dibagi berat_seluruhnya, desimal: 2, bila_pembagi_nol: 0}
+        tertimbang: {nilai: berat_kini dibagi berat_seluruhnya, desimal: 2, bila_pembagi_nol: 0}
+  selisih: {nilai: kemajuan dikurangi rencana}
+  tertinggal: {nilai: rencana dikurangi kemajuan}
   di_bawah_jadwal: {tabel: {baris: [{bila: {tertinggal: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
   batas_kritis:
     tabel:
       baris:
         - {bila: {rencana: {ada: ya, di_atas: menurut_aturan.kritis_batas_periode_persen}}, maka: "{menurut_aturan.kritis_periode_kedua_persen}"}
         - maka: "{menurut_aturan.kritis_periode_pertama_persen}"
-  lewat_batas: {hitung: {tambah: [tertinggal], kurang: [batas_kritis]}}
+  lewat_batas: {nilai: tertinggal dikurangi batas_kritis dibagi 1%}
   kritis: {menurut: {nilai: lewat_batas, sejak: {"0": kritis}}}
   jumlah_butir: {judul: jumlah kemajuan tertimbang, jumlah: {dari: tabel_kemajuan, kolom: tertimbang}}
   jumlah_akhir: {judul: kemajuan seluruh pekerjaan, pakai: {yang_ada: [kemajuan]}}
   ppn_terpisah: {judul: PPN di luar butir, pakai: {yang_ada: [0]}}
-  kemajuan_hitungan: {judul: kemajuan menurut hitungan, hitung: {tambah: [berat_terpasang], bagi: [berat_seluruhnya], desimal: 2}}
+  kemajuan_hitungan:
+    judul: kemajuan menurut hitungan
+    nilai: berat_terpasang dibagi berat_seluruhnya
+    desimal: 2
+    bila_pembagi_nol: 0
   sebab_selisih:
     judul: sebab selisih
     tabel: {baris: [{bila: {kemajuan: {bukan: kemajuan_hitungan}}, maka: selisih menurut penilaian pemeriksa}, {maka: pembulatan}]}

@@ -61,7 +61,9 @@ turunan:
   tak_tercatat: {judul: penawaran yang tahapnya tidak tercatat, saring: {dari: penawar, kolom: tahap_tercatat, sama: [false]}}
   banyak_tak_tercatat: {banyak: {dari: tak_tercatat}}
   # Tanpa tahap gugurnya, jumlah yang lulus di setiap tahap tidak diketahui.
-  belum_jelas: {judul: penawaran yang hasilnya belum jelas, hitung: {tambah: [banyak_belum_dinilai, banyak_tanpa_tahap, banyak_tak_tercatat]}}
+  belum_jelas:
+    judul: penawaran yang hasilnya belum jelas
+    nilai: banyak_belum_dinilai + banyak_tanpa_tahap + banyak_tak_tercatat
   semua_dinilai: {judul: selesainya penilaian, menurut: {nilai: belum_jelas, isi: {"0": 1}, lain: 0}}
   sampai_teknis: {judul: lulus administrasi, saring: {dari: penawar, kolom: penawaran.tahap_gugur, selain: [administrasi]}}
   sampai_harga: {judul: lulus teknis, saring: {dari: sampai_teknis, kolom: penawaran.tahap_gugur, selain: [teknis]}}

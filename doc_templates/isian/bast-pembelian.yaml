@@ -25,7 +25,7 @@ turunan:
       dari: rincian_terdahulu
       turunan:
         volume_dinilai: {pakai: {yang_ada: [setara, volume]}}
-        kuantitas: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 6}}
+        kuantitas: {nilai: 1 kali volume_dinilai, desimal: 6}
         jumlah: {pakai: {yang_ada: [0]}}
   rincian:
     setiap:
@@ -38,8 +38,8 @@ turunan:
         terdahulu: {saring: {dari: butir_terdahulu, kolom: uraian, seperti: uraian}}
         sudah_datang: {jumlah: {dari: terdahulu, kolom: kuantitas}}
         volume_pesanan: {pakai: {yang_ada: [pesanan.volume, senama.volume]}}
-        dipesan: {hitung: {tambah: [1], kali: [volume_pesanan], desimal: 6}}
-        sisa: {hitung: {tambah: [dipesan], kurang: [sudah_datang], paling_sedikit: 0, desimal: 6}}
+        dipesan: {nilai: 1 kali volume_pesanan, desimal: 6}
+        sisa: {nilai: terbesar (dipesan dikurangi sudah_datang) dan 0}
         satuan_pesanan: {satuan: {dari: volume_pesanan}}
         volume_sisa:
           tabel: {baris: [{bila: {naskah_ke: {di_atas: 1}, volume_pesanan: {ada: ya}, sisa: {ada: ya}, satuan_pesanan: {ada: ya}}, maka: "{sisa} {satuan_pesanan}"}]}
@@ -60,7 +60,7 @@ turunan:
                 maka: "{volume}"
                 menduga: {setara: sebanyak angka yang tertulis}
               - maka: "{volume}"
-        datang: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 6}}
+        datang: {nilai: 1 kali volume_dinilai, desimal: 6}
         # Angka tanpa satuan menghitung apa yang dipesan: 7 dari "10 unit" dicetak "7 unit".
         tertulis_bersatuan: {kalimat: {bunyi: "{volume} {satuan_pesanan}"}}
         satuan_gabungan: {satuan: {dari: tertulis_bersatuan}}
@@ -73,11 +73,11 @@ turunan:
               - {bila: {setara: {ada: tidak}, tertulis_bersatuan: {ada: ya}, datang: {ada: ya, sampai: dipesan}, dipesan: {ada: ya}}, maka: 1}
               - maka: 0
         berlebih: {tabel: {baris: [{bila: {naskah_ke: 1, datang: {ada: ya, di_atas: dipesan}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
-        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai], paling_sedikit: 0}}
+        hasil_kali: {nilai: terbesar (harga_satuan kali volume_dinilai) dan 0}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}
   nilai_terdahulu: {judul: nilai serah terima sebelumnya, jumlah: {dari: butir_terdahulu, kolom: jumlah}}
-  selisih_pesanan: {hitung: {tambah: [sebelumnya.nota_pesanan.nilai], kurang: [nilai, nilai_terdahulu]}}
+  selisih_pesanan: {nilai: sebelumnya.nota_pesanan.nilai dikurangi nilai dikurangi nilai_terdahulu}
   belum_diterima: # menjadi pekerjaan: `susulan` dalam tindak-lanjut.yaml. Selisih Rp1 hanya pembulatan.
     tabel: {baris: [{bila: {selisih_pesanan: {ada: ya, di_atas: 1}}, maka: "{selisih_pesanan}"}]}
   # Siapa yang mengantar sering belum diketahui: ia menulis namanya dengan tangan.

@@ -34,7 +34,7 @@ isian:
 turunan:
   banyak_lalu: {judul: banyaknya pemeriksaan sebelumnya, banyak: {dari: sebelumnya.checklist_berkas_auditor}}
   hari_diterima: {judul: tanggal surat diterima, baris: {isi: [{tanggal: "{sebelumnya.tanda_terima_surat.tanggal}"}]}}
-  pemeriksaan_ke: {hitung: {tambah: [banyak_lalu, 1]}}
+  pemeriksaan_ke: {nilai: banyak_lalu + 1}
   tanggal: {ambil: {dari: hari_diterima, kolom: tanggal, ke: pemeriksaan_ke}} # hari pemeriksaan ulang ditanyakan
   # `semua_kelompok` juga memuat berkas yang ditambahkan kantor.
   berkas_tiada: {saring: {dari: semua_kelompok, kolom: ada, sama: [false]}}

@@ -26,7 +26,7 @@ isian:
   ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah, utama: true}
   batas_akhir: {judul: batas akhir pemasukan, tipe: tanggal, wajib: false}
 turunan:
-  rincian: {setiap: {dari: rincian, turunan: {jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}}}}
+  rincian: {setiap: {dari: rincian, turunan: {jumlah: {nilai: harga_satuan kali volume}}}}
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
   butir_berbagian: {judul: butir yang mempunyai bagian, saring: {dari: rincian, kolom: bagian, ada: true}}
   butir_daftar:
@@ -40,9 +40,12 @@ turunan:
   per_bagian: {sertakan: bagian-daftar}
   hari_tarif: {pakai: {yang_ada: [tanggal, hari_akun]}} # selama HPS belum bertanggal: hari kasus
   tarif: {sertakan: tarif-ppn}
-  sebelum_ppn: {judul: jumlah sebelum PPN, hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kurang: [diskon], paling_sedikit: 0}}
-  ppn_umum: {judul: PPN menurut tarif umum, hitung: {tambah: [sebelum_ppn], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
-  beserta_ppn_umum: {judul: jumlah beserta PPN menurut tarif umum, hitung: {tambah: [sebelum_ppn, ppn_umum]}}
+  sebelum_ppn: {judul: jumlah sebelum PPN, nilai: terbesar (jumlah_rincian + keuntungan_overhead dikurangi diskon) dan 0}
+  ppn_umum:
+    judul: PPN menurut tarif umum
+    nilai: sebelum_ppn kali aturan_ppn.persen dibagi 100
+    bulat_seperti: [sebelum_ppn, rincian, hps]
+  beserta_ppn_umum: {judul: jumlah beserta PPN menurut tarif umum, nilai: sebelum_ppn + ppn_umum}
   kena_ppn:
     tabel:
       baris:
@@ -52,8 +55,8 @@ turunan:
         - {bila: {hps: {ada: tidak}}, maka: 0}
         - {bila: {hps: {bukan: beserta_ppn_umum, toleransi: 1000}}, maka: 0}
         - maka: 1
-  ppn: {hitung: {tambah: [ppn_umum], kali: [kena_ppn]}}
-  jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [sebelum_ppn, ppn]}}
+  ppn: {nilai: ppn_umum kali kena_ppn}
+  jumlah_seluruhnya: {judul: jumlah seluruhnya, nilai: sebelum_ppn + ppn}
   masa_dibatasi: # Perpres 46/2025 menghapus Pasal 26 ayat (8)
     tabel: {baris: [{bila: {tanggal: {ada: ya, sebelum: 2025-04-30}}, maka: 1}, {maka: 0}]}
   sebutan_perpres: {sertakan: perpres}

@@ -31,7 +31,7 @@ isian:
     kolom:
       uraian: {judul: keahlian satu orang tenaga ahli, tipe: teks}
 turunan:
-  rab: {setiap: {dari: rab, turunan: {jumlah: {judul: jumlah biaya, hitung: {tambah: [harga_satuan], kali: [volume]}}}}}
+  rab: {setiap: {dari: rab, turunan: {jumlah: {judul: jumlah biaya, nilai: harga_satuan kali volume}}}}
   jumlah_rab: {jumlah: {dari: rab, kolom: jumlah}}
   banyak_ahli: {judul: jumlah tenaga ahli, banyak: {dari: tenaga_ahli}}
   dalam_peralihan: # batas masa peralihan tidak disebut bila pekerjaannya selesai lebih dahulu

@@ -30,7 +30,7 @@ turunan:
   nilai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.jumlah_rab]}}
   mulai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.mulai]}}
   selesai: {pakai: {yang_ada: [sebelumnya.kak_swakelola.selesai]}}
-  termin: {setiap: {dari: termin, turunan: {jumlah: {judul: jumlah tahap, hitung: {tambah: [nilai], kali: [persen], bagi: [100]}}}}}
+  termin: {setiap: {dari: termin, turunan: {jumlah: {judul: jumlah tahap, nilai: nilai kali persen dibagi 100, bulat_seperti: [nilai]}}}}
   tahun_selesai: {tahun: {dari: selesai}}
   tahun_kontrak: {sertakan: tahun-kontrak}
   penetapan_ppk: {sertakan: keputusan-ppk}

@@ -16,7 +16,7 @@ isian:
 turunan:
   # Pesanan yang datang bertahap: setiap kuitansi mengusulkan serah terima pertama yang belum lunas.
   banyak_serah_terima: {banyak: {dari: sebelumnya.bast_pembelian}}
-  serah_terima_ke: {judul: serah terima terakhir sampai tanggal kuitansi, hitung: {tambah: [banyak_serah_terima], paling_sedikit: 1}}
+  serah_terima_ke: {judul: serah terima terakhir sampai tanggal kuitansi, nilai: terbesar banyak_serah_terima dan 1}
   bertahap: {tabel: {baris: [{bila: {naskah_ke: {di_atas: 1}}, maka: 1}, {bila: {banyak_serah_terima: {di_atas: 1}}, maka: 1}]}}
   dibayar_sebelumnya: {judul: jumlah kuitansi sebelumnya, jumlah: {dari: sebelumnya.kuitansi, kolom: jumlah_pembayaran}}
   serah_terima:
@@ -27,8 +27,8 @@ turunan:
         # Keduanya dihitung bast-pembelian.yaml; nol hanya bila di sana kosong.
         nilai: {pakai: {yang_ada: [0]}}
         nilai_terdahulu: {pakai: {yang_ada: [0]}}
-        nilai_sampai_kini: {hitung: {tambah: [nilai, nilai_terdahulu]}}
-        sisa: {hitung: {tambah: [nilai_sampai_kini], kurang: [dibayar_sebelumnya], paling_banyak: nilai}}
+        nilai_sampai_kini: {nilai: nilai + nilai_terdahulu}
+        sisa: {nilai: terkecil (nilai_sampai_kini dikurangi dibayar_sebelumnya) dan nilai}
         terutang: {tabel: {baris: [{bila: {sisa: {ada: ya, di_atas: 0}}, maka: 1}]}}
   belum_lunas: {saring: {dari: serah_terima, kolom: terutang, ada: true}}
   sisa_pertama: {ambil: {dari: belum_lunas, kolom: sisa, ke: 1}}
@@ -43,7 +43,7 @@ turunan:
   butir_asing: {jumlah: {dari: butir_datang, kolom: asing}} # harganya tidak diketahui; pemeriksaan meminta uraiannya dicocokkan
   nilai_datang: {judul: nilai yang diserahterimakan, jumlah: {dari: butir_datang, kolom: jumlah}}
   harga_dipesan: {jumlah: {dari: sebelumnya.nota_pesanan.rincian, kolom: jumlah}}
-  belum_datang: {hitung: {tambah: [harga_dipesan], kurang: [nilai_datang]}}
+  belum_datang: {nilai: harga_dipesan dikurangi nilai_datang}
   pesanan_sekaligus: # kuitansi pertama: yang sudah datang. Selisih Rp1 hanya pembulatan.
     tabel:
       baris:
@@ -53,7 +53,7 @@ turunan:
   jumlah_pembayaran: {pakai: {yang_ada: [sisa_pertama, pesanan_sekaligus]}}
   nilai: {pakai: {yang_ada: [jumlah_pembayaran]}} # untuk `kelipatan`
   bulat: {sertakan: kelipatan}
-  dibayar_seluruhnya: {judul: jumlah sampai kuitansi ini, hitung: {tambah: [jumlah_pembayaran, dibayar_sebelumnya]}}
+  dibayar_seluruhnya: {judul: jumlah sampai kuitansi ini, nilai: jumlah_pembayaran + dibayar_sebelumnya}
   serah_terima_diuji:
     setiap: {dari: belum_lunas, turunan: {dibayar: {tabel: {baris: [{bila: {dibayar_seluruhnya: {ada: ya, di_atas: nilai_terdahulu}}, maka: 1}]}}}}
   serah_terima_dibayar: {judul: serah terima yang dibayar, saring: {dari: serah_terima_diuji, kolom: dibayar, ada: true}}
@@ -61,7 +61,7 @@ turunan:
   tanggal_penyerahan: {pakai: {yang_ada: [serah_terima_dibayar.tanggal, sebelumnya.bast_pembelian.tanggal, tanggal, hari_akun]}}
   ppn_menurut_kontrak: {pakai: {yang_ada: [0]}}
   pajak: {sertakan: pajak}
-  transaksi: {hitung: {tambah: [jumlah_pembayaran], paling_sedikit: nilai_pesanan}} # pesanan yang dibayar sebagian tidak menjadi belanja kecil
+  transaksi: {nilai: terbesar (0 + jumlah_pembayaran) dan nilai_pesanan} # pesanan yang dibayar sebagian tidak menjadi belanja kecil
   diterima: {judul: jumlah yang diterima penyedia, pakai: {yang_ada: [sesudah_pajak]}}
   wakil: {pakai: {yang_ada: [serah_terima_dibayar.wakil, sebelumnya.bast_pembelian.wakil]}}
   # Rekening dicetak bila diketahui, tetapi tidak ditanyakan.

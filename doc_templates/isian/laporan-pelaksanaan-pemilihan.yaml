@@ -62,7 +62,7 @@ turunan:
   hasil_selesai: {judul: nilai hasil pemilihan, jumlah: {dari: paket_selesai, kolom: hasil}}
   paket_tanpa_hps: {saring: {dari: paket_selesai, kolom: hps, kosong: true}}
   hasil_tanpa_hps: {judul: nilai hasil pemilihan paket tanpa HPS, jumlah: {dari: paket_tanpa_hps, kolom: hasil}}
-  efisiensi: {judul: efisiensi, hitung: {tambah: [hps_selesai, hasil_tanpa_hps], kurang: [hasil_selesai]}}
+  efisiensi: {judul: efisiensi, nilai: hps_selesai + hasil_tanpa_hps dikurangi hasil_selesai}
   paket_dilaporkan:
     judul: daftar paket dengan efisiensinya
-    setiap: {dari: daftar_paket, turunan: {selisih_hps: {judul: efisiensi, hitung: {tambah: [hps], kurang: [hasil]}}}}
+    setiap: {dari: daftar_paket, turunan: {selisih_hps: {judul: efisiensi, nilai: hps dikurangi hasil}}}

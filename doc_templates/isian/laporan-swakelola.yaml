@@ -22,11 +22,11 @@ turunan:
   anggaran: {judul: anggaran swakelola, pakai: {yang_ada: [sebelumnya.kontrak_swakelola.nilai, sebelumnya.kak_swakelola.jumlah_rab]}}
   belanja_periode: {jumlah: {dari: belanja, kolom: jumlah}}
   belanja_lalu: {judul: belanja periode sebelumnya, jumlah: {dari: sebelumnya.laporan_swakelola, kolom: belanja_periode}}
-  belanja_seluruhnya: {judul: belanja seluruhnya, hitung: {tambah: [belanja_lalu, belanja_periode]}}
-  sisa: {judul: sisa anggaran, hitung: {tambah: [anggaran], kurang: [belanja_seluruhnya]}}
-  melampaui: {judul: belanja di atas anggaran, hitung: {tambah: [belanja_seluruhnya], kurang: [anggaran]}}
+  belanja_seluruhnya: {judul: belanja seluruhnya, nilai: belanja_lalu + belanja_periode}
+  sisa: {judul: sisa anggaran, nilai: anggaran dikurangi belanja_seluruhnya}
+  melampaui: {judul: belanja di atas anggaran, nilai: belanja_seluruhnya dikurangi anggaran}
   terlampaui: {judul: terlampauinya anggaran, menurut: {nilai: melampaui, sejak: {"0,01": 1}, lain: 0}}
-  kemajuan_belum: {hitung: {tambah: [100], kurang: [kemajuan]}}
+  kemajuan_belum: {nilai: 100 dikurangi kemajuan}
   belum_seratus:
     judul: kemajuan dalam laporan ini belum 100%
     tabel:

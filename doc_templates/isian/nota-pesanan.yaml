@@ -23,7 +23,7 @@ turunan:
       turunan:
         uraian: {pakai: {yang_ada: [perkiraan.uraian]}}
         volume: {pakai: {yang_ada: [perkiraan.volume]}}
-        jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}
+        jumlah: {nilai: harga_satuan kali volume}
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
   nilai: {pakai: {yang_ada: [jumlah_rincian]}}
   # Alamat dan lokasi dicetak bila diketahui, tetapi tidak ditanyakan.

@@ -13,14 +13,14 @@ turunan:
   anggaran: {judul: anggaran swakelola, pakai: {yang_ada: [sebelumnya.kontrak_swakelola.nilai, sebelumnya.kak_swakelola.jumlah_rab]}}
   akhir: {judul: diterimanya hasil pekerjaan, menurut: {nilai: keputusan.swakelola_hasil, isi: {sesuai: 1}, lain: 0}}
   dibayar_lalu: {judul: dana yang telah dibayarkan, jumlah: {dari: sebelumnya.pembayaran_swakelola, kolom: jumlah}}
-  dibayar_seluruhnya: {judul: dana sampai tahap ini, hitung: {tambah: [dibayar_lalu, jumlah]}}
-  sisa_tahap: {judul: dana tahap dikurangi pajak, hitung: {tambah: [jumlah], kurang: [pajak]}}
+  dibayar_seluruhnya: {judul: dana sampai tahap ini, nilai: dibayar_lalu + jumlah}
+  sisa_tahap: {judul: dana tahap dikurangi pajak, nilai: jumlah dikurangi pajak}
   diterima_tahap: {judul: dana tahap setelah pajak, tabel: {baris: [{bila: {sisa_tahap: {sampai: 0}}, maka: 0}, {maka: "{sisa_tahap}"}]}}
   biaya_diakui: {jumlah: {dari: sebelumnya.laporan_swakelola, kolom: belanja_periode}}
-  kekurangan: {judul: kekurangan pembayaran, hitung: {tambah: [biaya_diakui], kurang: [dibayar_lalu]}}
-  kelebihan: {judul: sisa dana, hitung: {tambah: [dibayar_lalu], kurang: [biaya_diakui]}}
+  kekurangan: {judul: kekurangan pembayaran, nilai: biaya_diakui dikurangi dibayar_lalu}
+  kelebihan: {judul: sisa dana, nilai: dibayar_lalu dikurangi biaya_diakui}
   keadaan: {judul: hasil perhitungan akhir, menurut: {nilai: kelebihan, sejak: {"0": lunas, "0,01": lebih}, lain: kurang}}
-  sisa_akhir: {judul: kekurangan dikurangi pajak, hitung: {tambah: [kekurangan], kurang: [pajak]}}
+  sisa_akhir: {judul: kekurangan dikurangi pajak, nilai: kekurangan dikurangi pajak}
   diterima_akhir: {judul: kekurangan setelah pajak, tabel: {baris: [{bila: {sisa_akhir: {sampai: 0}}, maka: 0}, {maka: "{sisa_akhir}"}]}}
   membayar: {judul: adanya dana yang dibayarkan, tabel: {baris: [{bila: {akhir: 0}, maka: 1}, {bila: {keadaan: kurang}, maka: 1}, {maka: 0}]}}
   tahun_bayar: {tahun: {dari: tanggal}}
@@ -36,7 +36,10 @@ turunan:
     setiap: {dari: sebelumnya.pembayaran_swakelola, dengan: {tahap: termin}, turunan: {persen: {pakai: {yang_ada: [tahap.persen, 0]}}}}
   persen_lalu: {judul: persen tahap sebelumnya, jumlah: {dari: tahap_lalu, kolom: persen}}
   persen_kini: {judul: persen tahap ini, ambil: {dari: termin, kolom: persen, ke: naskah_ke}}
-  batas_tahap: {judul: dana menurut kontrak sampai tahap ini, hitung: {tambah: [persen_lalu, persen_kini], kali: [anggaran], bagi: [100]}}
+  batas_tahap:
+    judul: dana menurut kontrak sampai tahap ini
+    nilai: (persen_lalu + persen_kini) kali anggaran dibagi 100
+    bulat_seperti: [persen_lalu, persen_kini]
   kemajuan_dilaporkan: {judul: kemajuan menurut laporan terakhir, pakai: {yang_ada: [sebelumnya.laporan_swakelola.kemajuan, 0]}}
   berkontrak: {judul: adanya kontrak, menurut: {nilai: keputusan.swakelola_tipe, isi: {ii: 1, iii: 1, iv: 1}}}
   bertahap: {judul: pembayaran sebelum serah terima, menurut: {nilai: akhir, isi: {"0": 1}}}

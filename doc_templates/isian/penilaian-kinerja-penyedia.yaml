@@ -17,5 +17,5 @@ isian:
   kategori: {judul: kategori kinerja, tipe: pilihan, dinilai: true, pilihan: [Sangat Baik, Baik, Cukup, Buruk]}
   catatan: {judul: catatan penilaian, tipe: paragraf, dinilai: true, wajib: false}
 turunan:
-  aspek: {setiap: {dari: aspek, turunan: {nilai: {hitung: {tambah: [skor], kali: [bobot], bagi: [100], desimal: 2}}}}}
+  aspek: {setiap: {dari: aspek, turunan: {nilai: {nilai: skor kali bobot dibagi 100, desimal: 2}}}}
   nilai_kinerja: {jumlah: {dari: aspek, kolom: nilai}}

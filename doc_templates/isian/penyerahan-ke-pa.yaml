@@ -20,7 +20,7 @@ isian:
 turunan:
   hasil_bast: {judul: hasil pekerjaan dalam BAST, ambil: {dari: sebelumnya.bast, kolom: hasil_pekerjaan}}
   hasil: {sertakan: diterima}
-  nilai_perolehan: {hitung: {tambah: [nilai_hasil]}}
+  nilai_perolehan: {nilai: nilai_hasil}
   jumlah_diketik: {judul: jumlah hasil pekerjaan, jumlah: {dari: hasil_pekerjaan, kolom: nilai}}
   banyak_diketik: {judul: banyaknya hasil pekerjaan, banyak: {dari: hasil_pekerjaan}}
   jumlah_butir:

@@ -24,7 +24,7 @@ turunan:
         - {bila: {diajukan: {ada: ya}}, maka: serah terima}
         - {bila: {sebelumnya.bast.tanggal: {ada: ya}}, maka: serah terima}
         - maka: sementara
-  hari_terlambat: {judul: hari terlambat seluruhnya, hari: {dari: harus_selesai, sampai: diserahkan}}
+  hari_terlambat: {judul: hari terlambat seluruhnya, nilai: hari dari harus_selesai sampai diserahkan}
   denda_bawaan: {kalimat: {bunyi: "{menurut_aturan.denda_harian_permil}/1000 dari nilai kontrak"}} # lazim.yaml, bila tarifnya diubah
   bagian_didenda: # dasarnya ditetapkan kontrak: Lampiran II 6.21 Peraturan LKPP 3/2026
     tabel:
@@ -35,9 +35,12 @@ turunan:
           menduga: {kontrak.denda_dari: nilai seluruh kontrak}
         - maka: 0
   atas_bagian: {tabel: {baris: [{bila: {bagian_didenda: 1, nilai_bagian: {ada: ya}}, maka: 1}, {maka: 0}]}}
-  sudah_didenda: {hitung: {tambah: [hari_didenda]}}
-  hari: {hitung: {tambah: [hari_terlambat], kurang: [sudah_didenda], paling_sedikit: 0}}
+  sudah_didenda: {nilai: hari_didenda}
+  hari: {nilai: terbesar (hari_terlambat dikurangi sudah_didenda) dan 0}
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
-  nilai_sebelum_ppn: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.nilai_sebelum_ppn], bagi: [kontrak.nilai]}}
+  nilai_sebelum_ppn:
+    nilai: nilai_kontrak kali kontrak.nilai_sebelum_ppn dibagi kontrak.nilai
+    bulat_seperti: [nilai_kontrak, kontrak.nilai]
+    bila_pembagi_nol: 0
   dasar_denda: {tabel: {baris: [{bila: {atas_bagian: 1}, maka: "{nilai_bagian}"}, {maka: "{nilai_sebelum_ppn}"}]}}
-  jumlah: {hitung: {tambah: [dasar_denda], kali: [hari, menurut_aturan.denda_harian_permil], bagi: [1000]}}
+  jumlah: {nilai: dasar_denda kali hari kali menurut_aturan.denda_harian_permil dibagi 1000, bulat_seperti: [dasar_denda]}

@@ -69,7 +69,7 @@ turunan:
             baris:
               - {bila: {banyak_lalu: {di_atas: 1}}, maka: "{asal.pengendalian}"}
               - {bila: {asal.pengendalian: {ada: ya}}, maka: "{asal.pengendalian}"}
-        hasil_kali: {hitung: {tambah: [probabilitas], kali: [tingkat_dampak]}}
+        hasil_kali: {nilai: probabilitas kali tingkat_dampak}
         nilai: # hanya usulan, karena kriteria kantor dapat memakai matriks
           tabel:
             baris:

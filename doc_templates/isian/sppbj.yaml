@@ -16,18 +16,18 @@ turunan:
   dicabut: {judul: surat penunjukan terdahulu, baris: {isi: [sebelumnya.sppbj]}}
   banyak_keluar: {judul: banyaknya pemenang yang keluar sebelum surat ini, banyak: {dari: pemenang_keluar}}
   ditunjuk: {judul: penyedia yang ditunjuk, pakai: {yang_ada: [pemenang.nama]}}
-  jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
+  jaminan_hari: {nilai: kontrak.masa_hari + 14} # sampai 14 hari sesudah pekerjaan selesai
   # Tender dini menunggu DPA, jadi waktunya baru berjalan pada awal tahun anggaran.
-  hari_menunggu_anggaran: {hari: {dari: tanggal, sampai: awal_tahun_anggaran}}
-  awal_masa_tanda_tangan: {tanggal: {sesudah: tanggal, hari: hari_menunggu_anggaran}}
-  batas_tanda_tangan: {tanggal: {sesudah: awal_masa_tanda_tangan, hari: menurut_aturan.tanda_tangan_kontrak_hari, hari_kerja: true}}
+  hari_menunggu_anggaran: {nilai: hari dari tanggal sampai awal_tahun_anggaran}
+  awal_masa_tanda_tangan: {nilai: tanggal + hari_menunggu_anggaran hari kalender}
+  batas_tanda_tangan: {nilai: awal_masa_tanda_tangan + menurut_aturan.tanda_tangan_kontrak_hari hari kerja}
   aturan: {sertakan: jaminan}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
-  persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
-  persen_ambang: {hitung: {tambah: [persen_hps], kali: [100], bagi: [aturan_jaminan.ambang], desimal: 12}}
+  persen_hps: {nilai: harga_ditawarkan kali 100 dibagi hps, desimal: 12, bila_pembagi_nol: 0}
+  persen_ambang: {nilai: persen_hps kali 100 dibagi (aturan_jaminan.ambang dibagi 1%), desimal: 12, bila_pembagi_nol: 0}
   dasar_ke: {menurut: {nilai: persen_ambang, sejak: {"0": 1, "100": 2}}}
   dasar_jaminan: {baris: {isi: [{nilai: "{hps}"}, {nilai: "{pemenang.harga}"}]}}
-  besar_jaminan: {setiap: {dari: dasar_jaminan, turunan: {jaminan: {hitung: {tambah: [nilai], kali: [aturan_jaminan.persen], bagi: [100]}}}}}
+  besar_jaminan: {setiap: {dari: dasar_jaminan, turunan: {jaminan: {nilai: nilai kali aturan_jaminan.persen, bulat_seperti: [nilai]}}}}
   diwajibkan: # SOP tender tidak memutuskannya, jadi di sana menurut jenis dan harganya (Pasal 33 ayat (1) Perpres 16/2018)
     tabel:
       baris:
@@ -37,7 +37,7 @@ turunan:
         - bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, pemenang.harga: {ada: ya, di_atas: menurut_aturan.batas_jaminan_pelaksanaan}, bebas_jaminan: 0}
           maka: 1
         - maka: 0
-  jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
+  jaminan_ke: {nilai: dasar_ke kali diwajibkan}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}
   tanpa_nilai: {sertakan: jaminan-persen}
   sebutan_nilai:

@@ -91,7 +91,7 @@ turunan:
           menduga: {jenis: menurut urutan surat}
         - maka: "{calon_diduga}"
   menurut_urutan: {menurut: {nilai: dipilih_menurut, isi: {urutan: 1}}}
-  jaminan_ke: {hitung: {tambah: [naskah_ke], kali: [menurut_urutan]}}
+  jaminan_ke: {nilai: naskah_ke kali menurut_urutan}
   jenis: {ambil: {dari: calon, kolom: jenis, ke: calon_ke}}
   sebutan_jenis: {judul: jenis jaminan, pakai: {yang_ada: [jenis_diketik, jenis]}} # tanpa kata "jaminan", yang dicetak templat
   penerbit: {ambil: {dari: calon, kolom: penerbit, ke: calon_ke}}
@@ -111,13 +111,10 @@ turunan:
   diperhitungkan: {tabel: {baris: [{bila: {prestasi: {ada: ya}, hak_penyedia: {ada: ya}}, maka: "{hak_penyedia}"}, {maka: 0}]}}
   uang_muka_terutang:
     judul: uang muka yang masih dapat dituntut
-    hitung:
-      tambah: [uang_muka_dijamin, baru_ditagih]
-      kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor, dilunasi, diperhitungkan]
-      paling_sedikit: 0
+    nilai: terbesar (uang_muka_dijamin + baru_ditagih dikurangi uang_muka_dikembalikan dikurangi uang_muka_sudah_disetor dikurangi dilunasi dikurangi diperhitungkan) dan 0
   pembayaran_dihitung: # dibaca definisi.yaml
     tabel: {baris: [{bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}}, maka: "{sisa_menurut_pembayaran}"}]}
-  sisa_dijamin: {hitung: {tambah: [uang_muka_terutang], paling_banyak: nilai}}
+  sisa_dijamin: {nilai: terkecil uang_muka_terutang dan nilai}
   # Uang muka dapat dilunasi di luar paket ini, jadi sisanya selalu ditanyakan.
   nilai_pencairan:
     tabel:
@@ -138,7 +135,7 @@ turunan:
               - {bila: {jenis: {ada: ya, kata: [pelaksanaan]}}, maka: "{nilai}"}
               - maka: 0
   dicairkan_terdahulu: {jumlah: {dari: pencairan_terdahulu, kolom: dituntut}}
-  dicairkan_sampai_kini: {hitung: {tambah: [dicairkan_terdahulu, dicairkan]}} # jaminan pelaksanaan saja; dibandingkan dengan surat pemutusan
+  dicairkan_sampai_kini: {nilai: dicairkan_terdahulu + dicairkan} # jaminan pelaksanaan saja; dibandingkan dengan surat pemutusan
   dicairkan_sebagian: {tabel: {baris: [{bila: {nilai_pencairan: {bukan: nilai}}, maka: 1}, {maka: 0}]}}
 
   mencairkan: # untuk daftar pekerjaan

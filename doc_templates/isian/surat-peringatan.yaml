@@ -19,13 +19,13 @@ isian:
   capaian: {judul: kemajuan pada akhir masa uji coba, tipe: bilangan, wajib: false}
 turunan:
   ketentuan: {sertakan: ketentuan-kontrak}
-  ke_berikut: {hitung: {tambah: [sebelumnya.surat_peringatan.ke, 1]}} # peringatan pertama dapat ditulis di luar program
+  ke_berikut: {nilai: sebelumnya.surat_peringatan.ke + 1} # peringatan pertama dapat ditulis di luar program
   ke: {tabel: {baris: [{bila: {ke_berikut: {ada: ya, di_atas: naskah_ke}}, maka: "{ke_berikut}"}, {maka: "{naskah_ke}"}]}}
   urutan: {menurut: {nilai: ke, isi: {"1": pertama, "2": kedua, "3": ketiga}, lain: berikutnya}}
   terakhir: {menurut: {nilai: ke, sejak: {"3": terakhir}}}
   rencana: {pakai: {yang_ada: [sebelumnya.ba_pemeriksaan_termin.rencana]}}
   kemajuan: {pakai: {yang_ada: [sebelumnya.ba_pemeriksaan_termin.kemajuan]}}
-  tertinggal: {hitung: {tambah: [rencana], kurang: [kemajuan]}}
+  tertinggal: {nilai: rencana dikurangi kemajuan}
   rapat: {pakai: {yang_ada: [tanggal]}}
   pedoman: {menurut: {nilai: tanggal, sejak: {2026-09-22: Lampiran II angka 6.11 Peraturan LKPP Nomor 3 Tahun 2026}}}
   # Peringatan sebelumnya disebut sejauh kasus memuatnya; yang tidak ada tidak ditanyakan di sini.

@@ -42,7 +42,7 @@ turunan:
   jaminan_nomor: {ambil: {dari: jaminan_diterima, kolom: nomor, ke: 1}}
   jaminan_penerbit: {ambil: {dari: jaminan_diterima, kolom: penerbit, ke: 1}}
   jaminan_nilai: {ambil: {dari: jaminan_diterima, kolom: nilai, ke: 1}}
-  butir_dan_ongkos: {judul: jumlah butir dan biaya pengiriman, hitung: {tambah: [kontrak.jumlah_barang, ongkos_kirim]}}
+  butir_dan_ongkos: {judul: jumlah butir dan biaya pengiriman, nilai: kontrak.jumlah_barang + ongkos_kirim}
   nilai_butir: # menjadi nilai pesanan: `diketahui` dalam definisi.yaml
     tabel: {baris: [{bila: {pemenang.harga: {ada: tidak}, butir_dan_ongkos: {di_atas: 0}}, maka: "{butir_dan_ongkos}"}]}
   pembeli:

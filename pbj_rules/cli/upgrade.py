@@ -9,10 +9,12 @@ from pathlib import Path
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.app.admin.upgrading import migrate_store, plan_profile, validate_office
 from pbj_rules.cli.argument_parser import Parser
+from pbj_rules.documents.fields.rewriting import plan_expressions
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
+from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.office.layout import PROFILE, RULES, STORE, is_office, require_readable
 from pbj_rules.office.model import Office, get_parts
 from pbj_rules.office.parts import OfficeParts
@@ -32,7 +34,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, _office: OfficeParts) -> int:
     kind = _detect_kind(options.folder)
     plan = plan_profile(OfficeParts(options.folder)) if kind == "kantor" else None
-    done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind), plan)
+    done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind), plan, partial(_plan_formulas, kind))
     if done.backup is None and kind == "kantor":
         print(f"Profil, templat, dan aturan kantor {options.folder} sudah mutakhir.")
     elif done.backup is None:
@@ -84,6 +86,13 @@ def _detect_kind(name: str) -> Kind:
         return "templat"
     expected = f"folder yang memuat {PROFILE}, regulasi.yaml, lapisan.yaml, {FIELDS} atau templat .docx"
     raise InputError.of("ini bukan folder kantor, aturan atau templat", name, expected=expected)
+
+
+def _plan_formulas(kind: Kind, folder: Path) -> Plan:
+    if kind == "aturan":
+        return Plan()
+    templates = OfficeParts(folder).templates if kind == "kantor" else TemplateFolder(folder)
+    return plan_expressions(templates.fields)
 
 
 def _validate(kind: Kind, folder: Path) -> None:

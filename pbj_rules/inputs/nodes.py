@@ -15,6 +15,7 @@ __all__ = [
     "MAX_DEPTH",
     "MAX_NODES",
     "MAX_PROBLEMS",
+    "AfterComma",
     "Node",
     "WrittenNumber",
     "format_path",
@@ -77,6 +78,12 @@ class Node:
         if isinstance(self.value, list):
             return [child.plain() for child in self.value]
         return self.value
+
+
+class AfterComma(Node):
+    """A number in a list that follows another's comma without a space, as the 5 in `[harga, 1,5]`."""
+
+    __slots__ = ()
 
 
 class WrittenNumber(float):

@@ -11,7 +11,7 @@ import yaml
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.characters import one_line
 from pbj_rules.inputs.node_builder import Builder
-from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, Node, WrittenNumber, too_deep
+from pbj_rules.inputs.nodes import LONGEST_INTEGER, MAX_DEPTH, AfterComma, Node, WrittenNumber, too_deep
 
 __all__ = ["read_yaml"]
 
@@ -93,7 +93,10 @@ class _Composer(Builder):
     def _add_scalar(self, event: yaml.ScalarEvent, line: int) -> None:
         self._check_tag(event.tag, line)
         node = Node(self._scalar(event, line), line)
-        if event.value[:1] in "-0123456789" and (whole := self._join_at_comma(event)):
+        whole = self._join_at_comma(event) if event.value[:1] in "-0123456789" else ""
+        if whole and not self.stack[-1].wants_key:
+            node = AfterComma(node.value, line)
+        elif whole:
             message = f"koma dalam `{one_line(whole)}` dibaca sebagai pemisah isian, karena tertulis di dalam {{ }}"
             self.note(message, line, remedy=f'tulis dalam tanda kutip: "{one_line(whole)}"')
             node = Node(whole, line)
@@ -113,9 +116,9 @@ class _Composer(Builder):
             self.note(message, line, remedy=f'tulis dalam tanda kutip: "{whole}"; untuk komentar, beri spasi sesudah #')
 
     def _join_at_comma(self, event: yaml.ScalarEvent) -> str:
-        """Return the number that a flow mapping split at its comma, if this key is its second half."""
+        """Return the number that a flow mapping or list split at its comma, if this is its second half."""
         last = self.last
-        if last is None or not event.value or event.style or last.style or not self.stack[-1].wants_key:
+        if last is None or not event.value or event.style or last.style or not self.stack:
             return ""
         end, start = last.end_mark, event.start_mark
         is_adjacent = end and start and (end.line, end.column + 1) == (start.line, start.column)

@@ -20,6 +20,7 @@ from pbj_rules.documents.checks.trees import ReadChecks
 from pbj_rules.documents.checks.values import CaseValues
 from pbj_rules.documents.fields.blanks import Withheld
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.loading import apply_rules
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
@@ -103,6 +104,8 @@ class PinnedOffice(OfficeParts):
         rules = self._bare_engine.on(date.max).regulation
         is_extended = self.pinned.has_own or base.rules is not None or rules.isian_kasus
         fields = base.fields.under(rules) if is_extended else base.fields
+        with suppress(InputError):  # a formula may read what only today's rules have, and then stays as they type it
+            fields = apply_rules(fields, fields.own_rules) if fields.has_own_formulas else fields
         adapted = _adapt_fields(fields, self.library, self._today)
         key = make_key([base.key, f"{self.pinned.digest} {next(iter(self._today.values())).versi}".encode()])
         return _PinnedTemplates(base.place, base.own, rules, base.shipped, adapted=adapted, adapted_key=key)

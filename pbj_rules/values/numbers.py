@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import re
+from collections.abc import Callable, Mapping
 from decimal import Decimal
 from typing import TYPE_CHECKING, Final
 
@@ -14,7 +16,7 @@ if TYPE_CHECKING:
     from fractions import Fraction
 
 __all__ = [
-    "MAX_PLACES", "OTHER_SIGN", "drop_unit", "find_decimal_sign", "format_number", "is_ambiguous",
+    "MAX_PLACES", "OTHER_SIGN", "ROUNDINGS", "drop_unit", "find_decimal_sign", "format_number", "is_ambiguous",
     "parse_count", "parse_decimal", "parse_figures", "parse_number", "round_decimal", "to_decimal", "write_decimal",
 ]  # fmt: skip
 
@@ -108,6 +110,13 @@ def round_decimal(number: int | Decimal | Fraction, places: int = MAX_PLACES) ->
     if rest == 0:
         return int(f"{sign}{whole}")
     return Decimal(f"{sign}{whole}.{rest:0{places}}".rstrip("0"))
+
+
+ROUNDINGS: Final[Mapping[str, Callable[[Fraction], int | Decimal]]] = {
+    "ke-atas": math.ceil,
+    "ke-bawah": math.floor,
+    "terdekat": lambda number: round_decimal(number, places=0),
+}
 
 
 def write_decimal(number: Decimal) -> str:

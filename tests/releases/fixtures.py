@@ -4,6 +4,7 @@
 """
 
 import json
+import re
 import sqlite3
 import subprocess
 import sys
@@ -24,12 +25,18 @@ RELEASES = [
     "e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99", "7244589", "a5d2737",
 ]  # fmt: skip
 LAST = RELEASES[-1]  # only its folder also has programs: pages.md, surface.json and blocking-checks.json
+OLDER_FORMULA = re.compile(r"\b(hitung:|hari: \{dari|tanggal: \{sesudah)")
 
 
 def write_baseline(release, checkout):
     templates = checkout / "doc_templates"
     files = {f"templat/{file.relative_to(templates).as_posix()}": file for file in sorted(templates.rglob("*.*"))}
     files["aturan/pemeriksaan.yaml"] = checkout / "rules" / PERBUP / "pemeriksaan.yaml"
+    if release == "e3936d1":  # only for the formulas that an office's field files were laid over
+        files = {name: file for name, file in files.items() if name.startswith("templat/isian")}
+        files = {
+            name: file for name, file in files.items() if file.is_file() and OLDER_FORMULA.search(file.read_text())
+        }
     if release == "0be4d61":  # it stored packages without their rules
         rules = (file for file in sorted(checkout.glob("rules/*/*")) if file.suffix in (".yaml", ".txt"))
         files |= {f"peraturan/{file.parent.name}/{file.name}": file for file in rules}

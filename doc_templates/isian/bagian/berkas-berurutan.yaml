@@ -7,8 +7,8 @@ turunan:
     setiap:
       dari: berkas_bernama
       turunan:
-        umur: {judul: umur naskah dalam hari, hari: {dari: tanggal, sampai: hari_naskah}}
-        mendahului: {judul: hari sesudah naskah ini, hari: {dari: hari_naskah, sampai: tanggal}}
+        umur: {judul: umur naskah dalam hari, nilai: hari dari tanggal sampai hari_naskah}
+        mendahului: {judul: hari sesudah naskah ini, nilai: hari dari hari_naskah sampai tanggal}
         menyusul: {tabel: {baris: [{bila: {mendahului: {ada: ya, di_atas: 0}}, maka: true}, {maka: false}]}}
   berkas_sudah_ada: {judul: naskah terdahulu, saring: {dari: berkas_berumur, kolom: menyusul, selain: [true]}}
   berkas_berurutan: {judul: naskah terdahulu, urut: {dari: berkas_sudah_ada, kolom: umur, tertinggi: true}}

@@ -20,10 +20,10 @@ turunan:
               - {bila: {satuan: {ada: ya, sama: [bulan, bln]}}, maka: 0}
               - maka: 1
   butir_menyimpang: {jumlah: {dari: butir_bulanan, kolom: menyimpang}}
-  bulan_dalam_butir: {hitung: {tambah: [butir_bulanan.kuantitas]}}
-  bulan_dalam_masa: {hitung: {tambah: [kontrak.masa_hari], kali: [12], bagi: [365], desimal: 0}}
-  bulan_terbanyak: {hitung: {tambah: [bulan_dalam_masa, 1]}} # lebih dari itu berarti orang-bulan
-  hari_bulan_penuh: {hitung: {tambah: [bulan_dalam_masa], kali: [365], bagi: [12], desimal: 0}}
+  bulan_dalam_butir: {nilai: butir_bulanan.kuantitas}
+  bulan_dalam_masa: {nilai: kontrak.masa_hari kali 12 dibagi 365, pembulatan: terdekat}
+  bulan_terbanyak: {nilai: bulan_dalam_masa + 1} # lebih dari itu berarti orang-bulan
+  hari_bulan_penuh: {nilai: bulan_dalam_masa kali 365 dibagi 12, pembulatan: terdekat}
   masa_terbagi: # tanpa rincian per bulan, nilai kontrak dibagi rata atas masanya
     tabel:
       baris:
@@ -48,8 +48,8 @@ turunan:
       dari: kontrak.barang
       bila_ada: berbulan
       turunan:
-        tiap_bulan: {hitung: {tambah: [kuantitas], bagi: [banyak_bulan], desimal: 0}}
-        kuantitas_genap: {hitung: {tambah: [tiap_bulan], kali: [banyak_bulan], desimal: 12}}
+        tiap_bulan: {nilai: kuantitas dibagi banyak_bulan, pembulatan: terdekat, bila_pembagi_nol: 0}
+        kuantitas_genap: {nilai: tiap_bulan kali banyak_bulan, desimal: 12}
         rutin:
           tabel:
             baris:
@@ -58,12 +58,12 @@ turunan:
               - {bila: {satuan: {ada: ya, kata: [bulan, bln, OB, kali]}}, maka: 1}
               - {bila: {banyak_butir_bulanan: 1}, maka: 1} # satu harga untuk seluruh masa
               - maka: 0
-        harga_rutin: {hitung: {tambah: [kuantitas], kali: [harga_satuan, rutin]}}
+        harga_rutin: {nilai: kuantitas kali harga_satuan kali rutin}
   banyak_rutin: {jumlah: {dari: butir_dipilah, kolom: rutin}}
   jumlah_rutin: {jumlah: {dari: butir_dipilah, kolom: harga_rutin}}
-  bulan_utuh: {hitung: {tambah: [banyak_bulan, banyak_bulan], kurang: [1], bagi: [2], desimal: 0, paling_sedikit: 0}} # dibulatkan ke bawah
-  pecahan_bulan: {hitung: {tambah: [banyak_bulan], kurang: [bulan_utuh]}}
-  hari_ditagih: {hari: {dari: kontrak.mulai, sampai: tanggal}}
+  bulan_utuh: {nilai: terbesar ((banyak_bulan + banyak_bulan dikurangi 1) dibagi 2) dan 0, pembulatan: terdekat} # dibulatkan ke bawah
+  pecahan_bulan: {nilai: banyak_bulan dikurangi bulan_utuh}
+  hari_ditagih: {nilai: hari dari kontrak.mulai sampai tanggal}
   butir_tak_rata:
     tabel:
       baris:
@@ -73,12 +73,15 @@ turunan:
           maka: bulan yang tidak penuh
 
   # ======== sesudah tagihan yang tidak sebesar satu bulan, atau adendum nilai. Tagihan yang lebih kecil bukan utang: hanya koreksi yang disusulkan.
-  bulan_lalu: {hitung: {tambah: [dibayar_sebelumnya], kali: [banyak_bulan], bagi: [nilai_kontrak], desimal: 0}}
-  nilai_bulan_lalu: {hitung: {tambah: [nilai_kontrak], kali: [bulan_lalu], bagi: [banyak_bulan]}}
-  harga_kini: {hitung: {tambah: [nilai_kontrak], bagi: [banyak_bulan]}}
-  bulan_awal: {hitung: {tambah: [kontrak.masa_awal], kali: [12], bagi: [365], desimal: 0, paling_sedikit: 1}}
-  harga_awal: {hitung: {tambah: [kontrak.nilai_awal], bagi: [bulan_awal]}}
-  harga_terendah: {hitung: {tambah: [harga_awal], paling_banyak: harga_kini}}
+  bulan_lalu: {nilai: dibayar_sebelumnya kali banyak_bulan dibagi nilai_kontrak, pembulatan: terdekat, bila_pembagi_nol: 0}
+  nilai_bulan_lalu:
+    nilai: nilai_kontrak kali bulan_lalu dibagi banyak_bulan
+    bulat_seperti: [nilai_kontrak, banyak_bulan]
+    bila_pembagi_nol: 0
+  harga_kini: {nilai: nilai_kontrak dibagi banyak_bulan, bulat_seperti: [nilai_kontrak, banyak_bulan], bila_pembagi_nol: 0}
+  bulan_awal: {nilai: terbesar (kontrak.masa_awal kali 12 dibagi 365) dan 1, pembulatan: terdekat}
+  harga_awal: {nilai: kontrak.nilai_awal dibagi bulan_awal, bulat_seperti: [kontrak.nilai_awal, bulan_awal], bila_pembagi_nol: 0}
+  harga_terendah: {nilai: terkecil harga_awal dan harga_kini}
   harga_diubah:
     tabel:
       baris:
@@ -94,18 +97,18 @@ turunan:
       dari: sebelumnya.ba_pembayaran
       bila_ada: berbulan
       turunan:
-        bulan_dicakup: {hitung: {tambah: [bruto], bagi: [harga_sebulan], desimal: 0, paling_sedikit: 1}}
-        harga_dicakup: {hitung: {tambah: [harga_sebulan], kali: [bulan_dicakup]}}
+        bulan_dicakup: {nilai: terbesar (bruto dibagi harga_sebulan) dan 1, pembulatan: terdekat, bila_pembagi_nol: 0}
+        harga_dicakup: {nilai: harga_sebulan kali bulan_dicakup}
         lain_sendiri:
           tabel:
             baris:
               - {bila: {koreksi.sebab: {ada: ya}}, maka: 0}
               - {bila: {bruto: {di_atas: 0, bukan: harga_dicakup, toleransi: 1000}}, maka: 1}
               - maka: 0
-        dikurangi: {hitung: {tambah: [harga_sebulan], kurang: [bruto], kali: [lain_sendiri], paling_sedikit: 0}}
+        dikurangi: {nilai: terbesar ((harga_sebulan dikurangi bruto) kali lain_sendiri) dan 0}
   banyak_lain_sendiri: {jumlah: {dari: tagihan_terdahulu, kolom: lain_sendiri}}
   jumlah_dikurangi: {jumlah: {dari: tagihan_terdahulu, kolom: dikurangi}}
-  sisa_ditagih: {hitung: {tambah: [nilai_kontrak], kurang: [dibayar_sebelumnya, jumlah_dikurangi]}}
+  sisa_ditagih: {nilai: nilai_kontrak dikurangi dibayar_sebelumnya dikurangi jumlah_dikurangi}
   bulan_penutup: # hanya bila pengurangan itu menjelaskan seluruh selisihnya; kemajuan yang diketik dalam persen tetap terutang sisanya
     tabel:
       baris:
@@ -130,18 +133,24 @@ turunan:
         - maka: 1
   awal_tagihan: {tabel: {baris: [{bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: 0}, {maka: "{dibayar_sebelumnya}"}]}}
   # Sebanding dengan nilai kontrak, karena harga butirnya mungkin belum termasuk PPN.
-  nilai_rutin: {hitung: {tambah: [nilai_kontrak], kali: [jumlah_rutin], bagi: [kontrak.jumlah_barang]}}
-  tagihan_butir: {hitung: {tambah: [nilai_rutin], kali: [bulan_ditagih], bagi: [banyak_bulan]}}
-  tagihan_sebulan: {hitung: {tambah: [harga_sebulan], kali: [bulan_ditagih]}}
-  tagihan_sejak_awal: {hitung: {tambah: [tagihan_sebulan], kurang: [jumlah_dikurangi]}}
+  nilai_rutin:
+    nilai: nilai_kontrak kali jumlah_rutin dibagi kontrak.jumlah_barang
+    bulat_seperti: [nilai_kontrak, kontrak.jumlah_barang]
+    bila_pembagi_nol: 0
+  tagihan_butir:
+    nilai: nilai_rutin kali bulan_ditagih dibagi banyak_bulan
+    bulat_seperti: [nilai_rutin, banyak_bulan]
+    bila_pembagi_nol: 0
+  tagihan_sebulan: {nilai: harga_sebulan kali bulan_ditagih}
+  tagihan_sejak_awal: {nilai: tagihan_sebulan dikurangi jumlah_dikurangi}
   tagihan_rutin:
     tabel:
       baris:
         - {bila: {tagihan_tak_rata: {ada: tidak}}, maka: "{tagihan_butir}"}
         - {bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: "{tagihan_sejak_awal}"}
         - maka: "{tagihan_sebulan}"
-  prestasi_rutin: {hitung: {tambah: [awal_tagihan, tagihan_rutin], paling_banyak: nilai_kontrak, paling_sedikit: dibayar_sebelumnya}}
-  persen_rutin: {hitung: {tambah: [prestasi_rutin], kali: [100], bagi: [nilai_kontrak], desimal: 2}}
+  prestasi_rutin: {nilai: terbesar (terkecil (awal_tagihan + tagihan_rutin) dan nilai_kontrak) dan dibayar_sebelumnya}
+  persen_rutin: {nilai: prestasi_rutin kali 100 dibagi nilai_kontrak, desimal: 2, bila_pembagi_nol: 0}
   kemajuan_tak_rata:
     tabel:
       baris:
@@ -162,14 +171,14 @@ turunan:
         - maka: 0
 
   # ======== kemajuan yang diusulkan
-  persen_bulan_diketik: {hitung: {tambah: [bulan_ke], kali: [100], bagi: [banyak_bulan], desimal: 2, paling_banyak: 100}}
+  persen_bulan_diketik: {nilai: terkecil (bulan_ke kali 100 dibagi banyak_bulan) dan 100, desimal: 2, bila_pembagi_nol: 0}
   kemajuan_bulan_diketik:
     tabel:
       baris:
         - {bila: {bulan_ke: {ada: ya}, berbulan: {ada: ya}, banyak_bulan: {sampai: bulan_ke}, bruto: {ada: tidak}}, maka: 100}
         - {bila: {bulan_ke: {ada: ya}, kemajuan_tak_rata: {ada: ya}}, maka: "{kemajuan_tak_rata}"}
         - {bila: {bulan_ke: {ada: ya}, banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_diketik}"}
-  persen_bulan_berikut: {hitung: {tambah: [bulan_lalu, 1], kali: [100], bagi: [banyak_bulan], desimal: 2, paling_banyak: 100}}
+  persen_bulan_berikut: {nilai: terkecil ((bulan_lalu + 1) kali 100 dibagi banyak_bulan) dan 100, desimal: 2, bila_pembagi_nol: 0}
   kemajuan_bulan_diusulkan:
     tabel:
       baris:

@@ -5,10 +5,10 @@ turunan:
     setiap:
       dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa
       turunan:
-        dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
+        dipesan: {nilai: 1 kali volume_kontrak, desimal: 12}
         volume_dinilai: {pakai: {yang_ada: [setara, volume_diterima]}}
-        datang: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 12}}
-        kurang: {hitung: {tambah: [dipesan], kurang: [datang], desimal: 12}}
+        datang: {nilai: 1 kali volume_dinilai, desimal: 12}
+        kurang: {nilai: dipesan dikurangi datang}
         tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
         satuan_tertulis: {satuan: {dari: volume_diterima}}
@@ -56,8 +56,8 @@ turunan:
               - {bila: {setempat.uraian: {bukan: uraian}}, maka: sebanding}
               - {bila: {setempat.datang: {ada: ya}}, maka: setempat}
               - maka: sebanding
-        bagian_pemeriksaan: {hitung: {tambah: [kuantitas], kali: [semua_datang], bagi: [semua_diperiksa], desimal: 6}}
-        bagian_kontrak: {hitung: {tambah: [kuantitas], kali: [semua_datang], bagi: [semua_dipesan], desimal: 6}}
+        bagian_pemeriksaan: {nilai: kuantitas kali semua_datang dibagi semua_diperiksa, desimal: 6, bila_pembagi_nol: 0}
+        bagian_kontrak: {nilai: kuantitas kali semua_datang dibagi semua_dipesan, desimal: 6, bila_pembagi_nol: 0}
         kuantitas_datang:
           tabel:
             baris:
@@ -65,7 +65,7 @@ turunan:
               - {bila: {cara_menilai: setempat}, maka: "{setempat.datang}"}
               - {bila: {cara_menilai: satuan lain}, maka: "{bagian_pemeriksaan}"}
               - maka: "{bagian_kontrak}"
-        kuantitas_diterima: {judul: kuantitas yang diterima, hitung: {tambah: [kuantitas_datang], paling_banyak: kuantitas, desimal: 12}}
+        kuantitas_diterima: {judul: kuantitas yang diterima, nilai: terkecil (0 + kuantitas_datang) dan kuantitas}
         diragukan: # mungkin diterima pada pemeriksaan lain
           tabel:
             baris:
@@ -75,22 +75,29 @@ turunan:
               - {bila: {senama.datang: {ada: tidak}, senama.volume_diterima: {ada: ya}, senama.dipesan: {ada: ya}, semua_dipesan: {ada: ya, sampai: semua_diperiksa}}, maka: pasti} # berita acaranya yang ditanyakan
               - {bila: {cara_menilai: lengkap, banyak_kurang: 0, semua_dipesan: {ada: ya, di_atas: semua_datang}}, maka: ragu}
               - maka: pasti
-        harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}
-        harga_diterima: {judul: harga yang diterima, hitung: {tambah: [kuantitas_diterima], kali: [harga_satuan]}}
+        harga: {nilai: kuantitas kali harga_satuan}
+        harga_diterima: {judul: harga yang diterima, nilai: kuantitas_diterima kali harga_satuan}
   harga_butir: {jumlah: {dari: butir_dinilai, kolom: harga}}
   harga_butir_diterima: {judul: harga butir yang diterima, jumlah: {dari: butir_dinilai, kolom: harga_diterima}}
   butir_diragukan: {saring: {dari: butir_dinilai, kolom: diragukan, sama: [ragu]}}
   sebutan_diragukan: {judul: butir yang tidak seluruhnya diperiksa, gabung: {dari: butir_diragukan, kolom: uraian, pemisah: ";"}}
   # Sebanding, karena harga satuan mungkin belum termasuk PPN. Adendum yang menurunkan nilai sebesar kekurangan itu tidak dipotong lagi.
-  nilai_menurut_awal: {hitung: {tambah: [kontrak.nilai_awal], kali: [harga_butir_diterima], bagi: [kontrak.jumlah_barang_awal]}}
-  di_atas_awal: {hitung: {tambah: [kontrak.nilai], kurang: [nilai_menurut_awal], paling_sedikit: 0}}
-  di_bawah_awal: {hitung: {tambah: [nilai_menurut_awal], kurang: [kontrak.nilai], paling_sedikit: 0}}
+  nilai_menurut_awal:
+    nilai: kontrak.nilai_awal kali harga_butir_diterima dibagi kontrak.jumlah_barang_awal
+    bulat_seperti: [kontrak.nilai_awal, kontrak.jumlah_barang_awal]
+    bila_pembagi_nol: 0
+  di_atas_awal: {nilai: terbesar (kontrak.nilai dikurangi nilai_menurut_awal) dan 0}
+  di_bawah_awal: {nilai: terbesar (nilai_menurut_awal dikurangi kontrak.nilai) dan 0}
   harga_dinilai:
     tabel:
       baris:
         - {bila: {di_atas_awal: {ada: ya, sampai: 1}, di_bawah_awal: {ada: ya, sampai: 1000}, kontrak.banyak_adendum: {di_atas: 0}}, maka: "{harga_butir}"}
         - maka: "{harga_butir_diterima}"
-  nilai_diterima: {judul: nilai pekerjaan yang diterima, hitung: {tambah: [kontrak.nilai], kali: [harga_dinilai], bagi: [harga_butir]}}
+  nilai_diterima:
+    judul: nilai pekerjaan yang diterima
+    nilai: kontrak.nilai kali harga_dinilai dibagi harga_butir
+    bulat_seperti: [kontrak.nilai, harga_butir]
+    bila_pembagi_nol: 0
   kurang_diterima:
     tabel:
       baris:
@@ -98,4 +105,4 @@ turunan:
         - {bila: {harga_butir_diterima: {bukan: harga_butir}}, maka: 1}
         - maka: 0
   nilai_hasil: {judul: nilai pekerjaan yang diterima, tabel: {baris: [{bila: {kurang_diterima: 1}, maka: "{nilai_diterima}"}, {maka: "{kontrak.nilai}"}]}}
-  nilai_tidak_diterima: {hitung: {tambah: [kontrak.nilai], kurang: [nilai_hasil]}}
+  nilai_tidak_diterima: {nilai: kontrak.nilai dikurangi nilai_hasil}

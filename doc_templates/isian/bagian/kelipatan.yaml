@@ -1,12 +1,12 @@
 # Sampai ke mana `nilai` mungkin dibulatkan: ribuan, puluhan ribu, atau ratusan ribu. Pemeriksaan membacanya sebagai `kelipatan`.
 
 turunan:
-  ribuan: {hitung: {tambah: [nilai], bagi: [1000], desimal: 0}}
-  puluhan_ribu: {hitung: {tambah: [nilai], bagi: [10000], desimal: 0}}
-  ratusan_ribu: {hitung: {tambah: [nilai], bagi: [100000], desimal: 0}}
-  bulat_ribuan: {hitung: {tambah: [ribuan], kali: [1000]}}
-  bulat_puluhan_ribu: {hitung: {tambah: [puluhan_ribu], kali: [10000]}}
-  bulat_ratusan_ribu: {hitung: {tambah: [ratusan_ribu], kali: [100000]}}
+  ribuan: {nilai: nilai dibagi 1000, pembulatan: terdekat}
+  puluhan_ribu: {nilai: nilai dibagi 10000, pembulatan: terdekat}
+  ratusan_ribu: {nilai: nilai dibagi 100000, pembulatan: terdekat}
+  bulat_ribuan: {nilai: ribuan kali 1000}
+  bulat_puluhan_ribu: {nilai: puluhan_ribu kali 10000}
+  bulat_ratusan_ribu: {nilai: ratusan_ribu kali 100000}
   kelipatan:
     judul: kelipatan nilai
     tabel:

@@ -78,8 +78,8 @@ turunan:
         - {bila: {ppn_menurut_kontrak: 1}, maka: tarif umum}
         - {bila: {pemenang.pkp: ya, belanja.menurut_faktur: 1}, maka: menurut faktur}
         - {bila: {pemenang.pkp: ya}, maka: tarif umum}
-  harga_kontrak: {hitung: {tambah: [kontrak.nilai], kurang: [kontrak.ppn]}}
-  persen_kontrak: {hitung: {tambah: [kontrak.ppn], kali: [100], bagi: [harga_kontrak], desimal: 12}}
+  harga_kontrak: {nilai: kontrak.nilai dikurangi kontrak.ppn}
+  persen_kontrak: {nilai: kontrak.ppn kali 100 dibagi harga_kontrak, desimal: 12, bila_pembagi_nol: 0}
   tarif_ppn:
     judul: tarif PPN
     tabel:
@@ -93,8 +93,11 @@ turunan:
         - bila: {perlakuan_ppn: barang mewah, hari_tarif: {sejak: 2025-01-01}}
           maka: {persen: 12, sumber: Pasal 2 PMK 131/2024, kepastian: naskah}
         - maka: {persen: "{aturan_ppn.persen}", sumber: "{aturan_ppn.sumber}", kepastian: "{aturan_ppn.kepastian}"}
-  bagian_ppn: {hitung: {tambah: [tarif_ppn.persen], kali: [1000000], bagi: [100, tarif_ppn.persen], desimal: 12}} # per sejuta rupiah
-  ppn_hitungan: {judul: PPN terutang, hitung: {tambah: [jumlah_pembayaran], kurang: [ppnbm], kali: [bagian_ppn], bagi: [1000000], paling_sedikit: 0}}
+  bagian_ppn: {nilai: tarif_ppn.persen kali 1000000 dibagi (100 + tarif_ppn.persen), desimal: 12} # per sejuta rupiah
+  ppn_hitungan:
+    judul: PPN terutang
+    nilai: terbesar ((jumlah_pembayaran dikurangi ppnbm) kali bagian_ppn dibagi 1000000) dan 0
+    bulat_seperti: [jumlah_pembayaran, ppnbm]
   ppn_terutang:
     judul: PPN terutang
     tabel:
@@ -106,7 +109,7 @@ turunan:
   # ======== belanja kecil: diukur dari seluruh transaksi, karena termin adalah pembayaran yang dipecah
   batas_belanja_kecil: {pakai: {yang_ada: [2000000]}}
   transaksi: {pakai: {yang_ada: [kontrak.nilai, jumlah_pembayaran]}}
-  transaksi_tanpa_ppn: {hitung: {tambah: [transaksi], kali: [100], bagi: [100, tarif_ppn.persen]}}
+  transaksi_tanpa_ppn: {nilai: transaksi kali 100 dibagi (100 + tarif_ppn.persen), bulat_seperti: [transaksi, tarif_ppn.persen]}
   belanja_kecil:
     tabel:
       baris:
@@ -136,17 +139,17 @@ turunan:
         - bila: {transaksi: {sampai: 1000000}}
           maka: {dipungut: 0, sumber: "belanja kecil yang tidak dipecah, KMK 563/2003", kepastian: asumsi}
         - maka: {dipungut: 1, sumber: PMK 231/2019, kepastian: naskah}
-  ppn_tabel: {judul: PPN menurut tabel, hitung: {tambah: [1], kali: [ppn_terutang, pungutan_ppn.dipungut]}}
+  ppn_tabel: {judul: PPN menurut tabel, nilai: 1 kali ppn_terutang kali pungutan_ppn.dipungut}
   ppn: {pakai: {yang_ada: [ppn_tabel]}}
   ppn_dalam_harga:
     judul: PPN dalam harga
     tabel: {baris: [{bila: {pungutan_ppn.dipungut: 1}, maka: "{ppn}"}, {maka: "{ppn_terutang}"}]}
-  pajak_daerah_bertarif: {hitung: {tambah: [jumlah_pembayaran], kali: [pajak_daerah_persen], bagi: [100]}}
+  pajak_daerah_bertarif: {nilai: jumlah_pembayaran kali pajak_daerah_persen dibagi 100, bulat_seperti: [jumlah_pembayaran]}
   pajak_daerah: {tabel: {baris: [{bila: {pajak_daerah_persen: {ada: ya}}, maka: "{pajak_daerah_bertarif}"}]}}
-  dasar_ppn: {judul: dasar PPN, hitung: {tambah: [jumlah_pembayaran], kurang: [ppn_dalam_harga, ppnbm], paling_sedikit: 0}} # untuk rekap
+  dasar_ppn: {judul: dasar PPN, nilai: terbesar (jumlah_pembayaran dikurangi ppn_dalam_harga dikurangi ppnbm) dan 0} # untuk rekap
   dasar_pajak:
     judul: dasar pengenaan pajak
-    hitung: {tambah: [jumlah_pembayaran], kurang: [ppn_dalam_harga, ppnbm, pajak_daerah], paling_sedikit: 0}
+    nilai: terbesar (jumlah_pembayaran dikurangi ppn_dalam_harga dikurangi ppnbm dikurangi pajak_daerah) dan 0
 
   # ======== PPh: tarifnya mengikuti tanggal pembayaran
   objek_pph:
@@ -204,9 +207,12 @@ turunan:
         - bila: {belanja.jenis: [tenaga kerja dengan imbalan jasa, perbaikan dengan suku cadang, jasa biro perjalanan], jenis_pph: [PPh Pasal 21, PPh Pasal 23]}
           maka: 1
         - maka: 0
-  bagian_jasa: {hitung: {tambah: [jumlah_pembayaran], kali: [belanja.imbalan_jasa], bagi: [transaksi], paling_banyak: dasar_pajak}}
+  bagian_jasa:
+    nilai: terkecil (jumlah_pembayaran kali belanja.imbalan_jasa dibagi transaksi) dan dasar_pajak
+    bulat_seperti: [jumlah_pembayaran, transaksi]
+    bila_pembagi_nol: 0
   dasar_pph: {judul: dasar PPh, tabel: {baris: [{bila: {tagihan_dirinci: 1}, maka: "{bagian_jasa}"}, {maka: "{dasar_pajak}"}]}}
-  nilai_bahan: {hitung: {tambah: [transaksi_tanpa_ppn], kurang: [belanja.imbalan_jasa]}}
+  nilai_bahan: {nilai: transaksi_tanpa_ppn dikurangi belanja.imbalan_jasa}
   aturan_pph_22:
     tabel:
       baris:
@@ -278,17 +284,17 @@ turunan:
       baris:
         - {bila: {kontrak.pph_diketik: {ada: ya}, oleh_lokapasar: 0}, maka: "{kontrak.pph_diketik}"}
         - maka: "{tarif_pph.persen}"
-  dasar_bahan: {hitung: {tambah: [dasar_pajak], kurang: [dasar_pph]}}
-  pph_atas_bahan: {hitung: {tambah: [dasar_bahan], kali: [tarif_pph_22.persen], bagi: [100]}}
+  dasar_bahan: {nilai: dasar_pajak dikurangi dasar_pph}
+  pph_atas_bahan: {nilai: dasar_bahan kali tarif_pph_22.persen dibagi 100, bulat_seperti: [dasar_bahan]}
   pph_bahan:
     judul: PPh Pasal 22 atas suku cadang
     tabel: {baris: [{bila: {belanja.jenis: perbaikan dengan suku cadang, tagihan_dirinci: 1, oleh_lokapasar: 0}, maka: "{pph_atas_bahan}"}, {maka: 0}]}
   jenis_pph_bahan: {kalimat: {bunyi: PPh Pasal 22}}
-  pph_pokok: {hitung: {tambah: [dasar_pph], kali: [pph_persen], bagi: [100]}}
-  pph_hitungan: {judul: PPh menurut tarifnya, hitung: {tambah: [pph_pokok, pph_bahan]}}
+  pph_pokok: {nilai: dasar_pph kali pph_persen dibagi 100, bulat_seperti: [dasar_pph]}
+  pph_hitungan: {judul: PPh menurut tarifnya, nilai: pph_pokok + pph_bahan}
   pph: {pakai: {yang_ada: [pph_hitungan]}}
-  jumlah_pajak: {judul: jumlah pajak, hitung: {tambah: [ppn, pph, ppnbm, pajak_daerah]}}
-  sesudah_pajak: {hitung: {tambah: [jumlah_pembayaran], kurang: [jumlah_pajak], paling_sedikit: 0}}
+  jumlah_pajak: {judul: jumlah pajak, nilai: ppn + pph + ppnbm + pajak_daerah}
+  sesudah_pajak: {nilai: terbesar (jumlah_pembayaran dikurangi jumlah_pajak) dan 0}
 
   # ======== bea meterai
   bermeterai:
@@ -365,35 +371,46 @@ turunan:
       semua: true
       baris:
         - {bila: {belanja.jenis: {ada: ya}}, maka: "Untuk perhitungan pajak, belanja ini digolongkan sebagai {belanja.jenis}."}
-        - {bila: {belanja.dana_bos: ya}, maka: Belanja ini dibiayai dari dana BOS atau BOP.}
-        - {bila: {belanja.dana_bos: tidak}, maka: Belanja ini tidak dibiayai dari dana BOS atau BOP.}
-        - bila: {cara_pembayaran: {ada: ya}, pemungut_pajak: {ada: ya}, lokapasar_ditolak: 0}
+        - {bila: {belanja.dana_bos: {ada: ya, sama: [ya]}}, maka: Belanja ini dibiayai dari dana BOS atau BOP.}
+        - {bila: {belanja.dana_bos: {ada: ya, sama: [tidak]}}, maka: Belanja ini tidak dibiayai dari dana BOS atau BOP.}
+        - bila: {cara_pembayaran: {ada: ya}, pemungut_pajak: {ada: ya}, lokapasar_ditolak: {ada: ya, sama: [0]}}
           maka: "Pembayaran dilakukan dengan mekanisme {cara_pembayaran}, dan pemungut pajaknya adalah {pemungut_pajak}."
-        - {bila: {lokapasar_ditolak: 1}, maka: "Pembayaran dilakukan dengan mekanisme LS, dan pemungut pajaknya adalah bendahara."}
-        - {bila: {sebut_pkp: 1, pemenang.pkp: ya}, maka: Penyedia berstatus Pengusaha Kena Pajak.}
-        - {bila: {sebut_pkp: 1, pemenang.pkp: tidak}, maka: Penyedia tidak berstatus Pengusaha Kena Pajak.}
-        - {bila: {jenis_paket: konsultansi, konsultansi_konstruksi: ya}, maka: Pekerjaan ini termasuk jasa konsultansi konstruksi.}
-        - {bila: {jenis_paket: konsultansi, konsultansi_konstruksi: tidak}, maka: Pekerjaan ini tidak termasuk jasa konsultansi konstruksi.}
-        - {bila: {pemenang.perorangan: ya}, maka: Penyedia adalah orang perorangan.}
-        - {bila: {pemenang.perorangan: tidak}, maka: Penyedia bukan orang perorangan.}
-        - {bila: {sebut_sertifikat: 1, pemenang.sertifikat_konstruksi: ya}, maka: Penyedia memiliki sertifikat jasa konstruksi.}
-        - {bila: {sebut_sertifikat: 1, pemenang.sertifikat_konstruksi: tidak}, maka: Penyedia tidak memiliki sertifikat jasa konstruksi.}
-        - bila: {sebut_sertifikat: 1, jenis_paket: konstruksi, pemenang.sertifikat_konstruksi: ya, pemenang.skala: {ada: ya}}
+        - bila: {lokapasar_ditolak: {ada: ya, sama: [1]}}
+          maka: "Pembayaran dilakukan dengan mekanisme LS, dan pemungut pajaknya adalah bendahara."
+        - bila: {sebut_pkp: {ada: ya, sama: [1]}, pemenang.pkp: {ada: ya, sama: [ya]}}
+          maka: Penyedia berstatus Pengusaha Kena Pajak.
+        - bila: {sebut_pkp: {ada: ya, sama: [1]}, pemenang.pkp: {ada: ya, sama: [tidak]}}
+          maka: Penyedia tidak berstatus Pengusaha Kena Pajak.
+        - bila: {jenis_paket: {ada: ya, sama: [konsultansi]}, konsultansi_konstruksi: {ada: ya, sama: [ya]}}
+          maka: Pekerjaan ini termasuk jasa konsultansi konstruksi.
+        - bila: {jenis_paket: {ada: ya, sama: [konsultansi]}, konsultansi_konstruksi: {ada: ya, sama: [tidak]}}
+          maka: Pekerjaan ini tidak termasuk jasa konsultansi konstruksi.
+        - {bila: {pemenang.perorangan: {ada: ya, sama: [ya]}}, maka: Penyedia adalah orang perorangan.}
+        - {bila: {pemenang.perorangan: {ada: ya, sama: [tidak]}}, maka: Penyedia bukan orang perorangan.}
+        - bila: {sebut_sertifikat: {ada: ya, sama: [1]}, pemenang.sertifikat_konstruksi: {ada: ya, sama: [ya]}}
+          maka: Penyedia memiliki sertifikat jasa konstruksi.
+        - bila: {sebut_sertifikat: {ada: ya, sama: [1]}, pemenang.sertifikat_konstruksi: {ada: ya, sama: [tidak]}}
+          maka: Penyedia tidak memiliki sertifikat jasa konstruksi.
+        - bila: {sebut_sertifikat: {ada: ya, sama: [1]}, jenis_paket: {ada: ya, sama: [konstruksi]}, pemenang.sertifikat_konstruksi: {ada: ya, sama: [ya]}, pemenang.skala: {ada: ya}}
           maka: "Penyedia berskala usaha {pemenang.skala}."
-        - {bila: {perlakuan_pph: tanpa NPWP}, maka: "Untuk PPh, Penyedia tercatat tanpa NPWP."}
-        - {bila: {perlakuan_pph: {selain: [tanpa NPWP]}}, maka: "Untuk PPh, Penyedia tercatat dengan {perlakuan_pph}."}
+        - {bila: {perlakuan_pph: {ada: ya, sama: [tanpa NPWP]}}, maka: "Untuk PPh, Penyedia tercatat tanpa NPWP."}
+        - {bila: {perlakuan_pph: {ada: ya, selain: [tanpa NPWP]}}, maka: "Untuk PPh, Penyedia tercatat dengan {perlakuan_pph}."}
 
   # ======== yang dilaporkan pemeriksaan, dan tidak dicetak
   daftar_asumsi:
     tabel:
       semua: true
       baris:
-        - {bila: {asal_ppn: tabel, pungutan_ppn.dipungut: 1, tarif_ppn.kepastian: [sekunder, asumsi]}, maka: "PPN {tarif_ppn.persen}% ({tarif_ppn.sumber})"}
-        - {bila: {asal_ppn: [tabel, tidak dirinci], pungutan_ppn.dipungut: 0, pungutan_ppn.kepastian: [sekunder, asumsi]}, maka: "PPN tidak dipungut ({pungutan_ppn.sumber})"}
-        - {bila: {asal_pph: tabel, tarif_pph.kepastian: [sekunder, asumsi]}, maka: "PPh {tarif_pph.persen}% ({tarif_pph.sumber})"}
-        - {bila: {pph_bahan: {di_atas: 0}}, maka: PPh Pasal 22 atas suku cadang dalam tagihan perbaikan}
-        - {bila: {asal_pph: tabel, pph: {di_atas: 0}, belanja.jenis: [hotel, telekomunikasi, "jasa asuransi, kesehatan, atau pendidikan"]}, maka: "PPh Pasal 23 atas {belanja.jenis}, sebagai jasa yang dibayar dari APBD"}
-        - bila: {asal_ppn: tabel, ppn: {di_atas: 0}, belanja.jenis: tenaga kerja dengan imbalan jasa}
+        - bila: {asal_ppn: {ada: ya, sama: [tabel]}, pungutan_ppn.dipungut: {ada: ya, sama: [1]}, tarif_ppn.kepastian: {ada: ya, sama: [sekunder, asumsi]}}
+          maka: "PPN {tarif_ppn.persen}% ({tarif_ppn.sumber})"
+        - bila: {asal_ppn: {ada: ya, sama: [tabel, tidak dirinci]}, pungutan_ppn.dipungut: {ada: ya, sama: [0]}, pungutan_ppn.kepastian: {ada: ya, sama: [sekunder, asumsi]}}
+          maka: "PPN tidak dipungut ({pungutan_ppn.sumber})"
+        - bila: {asal_pph: {ada: ya, sama: [tabel]}, tarif_pph.kepastian: {ada: ya, sama: [sekunder, asumsi]}}
+          maka: "PPh {tarif_pph.persen}% ({tarif_pph.sumber})"
+        - {bila: {pph_bahan: {ada: ya, di_atas: 0}}, maka: PPh Pasal 22 atas suku cadang dalam tagihan perbaikan}
+        - bila: {asal_pph: {ada: ya, sama: [tabel]}, pph: {ada: ya, di_atas: 0}, belanja.jenis: {ada: ya, sama: [hotel, telekomunikasi, "jasa asuransi, kesehatan, atau pendidikan"]}}
+          maka: "PPh Pasal 23 atas {belanja.jenis}, sebagai jasa yang dibayar dari APBD"
+        - bila: {asal_ppn: {ada: ya, sama: [tabel]}, ppn: {ada: ya, di_atas: 0}, belanja.jenis: {ada: ya, sama: [tenaga kerja dengan imbalan jasa]}}
           maka: "PPN atas seluruh tagihan (bila faktur pajak memisahkan upah, ketik PPN menurut faktur itu)"
   asumsi: {judul: asumsi pajak, gabung: {dari: daftar_asumsi, kolom: nilai, pemisah: ";"}}
   ppn_bukan_pkp: # belum pasti, jadi jumlahnya tidak diubah (docs/hukum/pajak.md)

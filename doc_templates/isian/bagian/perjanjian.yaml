@@ -1,7 +1,10 @@
 # Yang dinyatakan SPK, surat perjanjian, dan surat pesanan tentang pembayarannya.
 
 turunan:
-  nilai_retensi: {judul: nilai retensi, hitung: {tambah: [kontrak.nilai], kali: [kontrak.retensi_persen], bagi: [100]}}
+  nilai_retensi:
+    judul: nilai retensi
+    nilai: kontrak.nilai kali kontrak.retensi_persen dibagi 100
+    bulat_seperti: [kontrak.nilai]
   jaminan_diterima: {judul: jaminan pelaksanaan, saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   jaminan_pertama: {judul: nilai jaminan pelaksanaan yang diterima, ambil: {dari: jaminan_diterima, kolom: nilai, ke: 1}}
   nilai_jaminan: # bila diketahui; tidak ditanyakan

@@ -5,8 +5,8 @@
 #   sebab_selisih   nama untuk sisanya
 
 turunan:
-  sisa_tambah: {judul: kekurangan jumlah butir, hitung: {tambah: [jumlah_akhir], kurang: [jumlah_butir, ppn_terpisah]}}
-  sisa_kurang: {judul: kelebihan jumlah butir, hitung: {tambah: [jumlah_butir, ppn_terpisah], kurang: [jumlah_akhir]}}
+  sisa_tambah: {judul: kekurangan jumlah butir, nilai: jumlah_akhir dikurangi jumlah_butir dikurangi ppn_terpisah}
+  sisa_kurang: {judul: kelebihan jumlah butir, nilai: jumlah_butir + ppn_terpisah dikurangi jumlah_akhir}
   calon_selisih:
     judul: baris selisih yang mungkin
     baris:

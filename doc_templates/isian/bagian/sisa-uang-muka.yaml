@@ -11,13 +11,13 @@ turunan:
   uang_muka: {jumlah: {dari: sebelumnya.ba_uang_muka, kolom: nilai}}
   uang_muka_dikembalikan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: potongan_uang_muka}}
   uang_muka_sudah_disetor: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_disetor}}
-  sisa_menurut_pembayaran: {hitung: {tambah: [uang_muka], kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor], paling_sedikit: 0}}
+  sisa_menurut_pembayaran: {nilai: terbesar (uang_muka dikurangi uang_muka_dikembalikan dikurangi uang_muka_sudah_disetor) dan 0}
 
   # Jumlahnya kumulatif, jadi yang berlaku adalah yang terakhir disebut, bukan jumlahnya.
   pembayaran_berpelunasan: {saring: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_dilunasi, ada: true}}
   pemutusan_berpelunasan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: uang_muka_dilunasi, ada: true}}
   dilunasi_terdahulu:
-    hitung: {tambah: [pembayaran_berpelunasan.uang_muka_dilunasi], paling_sedikit: pemutusan_berpelunasan.uang_muka_dilunasi}
+    nilai: terbesar (0 + pembayaran_berpelunasan.uang_muka_dilunasi) dan pemutusan_berpelunasan.uang_muka_dilunasi
 
   # Surat pencairan belum berarti uangnya diterima, jadi hanya menjadi sebab untuk bertanya.
   surat_pencairan: {saring: {dari: sebelumnya.surat_jaminan, kolom: sebab_pencairan, ada: true}}
@@ -31,4 +31,4 @@ turunan:
           maka: "{dilunasi_terdahulu}"
           menduga: {uang_muka_dilunasi: belum ada yang baru diterima}
         - maka: "{dilunasi_terdahulu}"
-  sisa_uang_muka: {hitung: {tambah: [sisa_menurut_pembayaran], kurang: [dilunasi], paling_sedikit: 0}}
+  sisa_uang_muka: {nilai: terbesar (sisa_menurut_pembayaran dikurangi dilunasi) dan 0}

@@ -184,7 +184,7 @@ class _Reader:
         own = []
         for tree in () if is_shipped_file(at.file) else trees:
             if doubt := find_doubt(tree):
-                own.append(describe_unclear(f"{sort} `{owner}`", doubt))
+                own.append(describe_unclear(f"{sort} `{owner}`", doubt, (at.file, at.line)).message)
         if own:
             self.unclear[owner] = tuple(dict.fromkeys((*self.unclear.get(owner, ()), *own)))
         names = list_named(tuple(trees), {}) if any(self.warnings.values()) else ()

@@ -24,6 +24,7 @@ __all__ = [
     "Missing",
     "MissingList",
     "NotReached",
+    "OpenList",
     "PartlyBlank",
     "PlacedBlank",
     "RespelledBlank",
@@ -239,3 +240,7 @@ class MissingList(list[Any]):
         """The one row, without noting that it was looked at."""
         row: dict[str, Any] = self[0]
         return row
+
+
+class OpenList(MissingList):
+    """The rows of a table, while a missing value leaves open whether one of them belongs."""

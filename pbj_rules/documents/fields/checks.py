@@ -16,7 +16,7 @@ from pbj_rules.documents.fields.formulas.base import NUMBERS, Use
 from pbj_rules.documents.fields.formulas.tables import Picked
 from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of, meaning_at
-from pbj_rules.documents.fields.names import given_to, known_names, scoring_names, shared_names
+from pbj_rules.documents.fields.names import given_to, name_revision_inputs, scoring_names, shared_names
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest, shown
 
@@ -75,10 +75,8 @@ def _validate_revision(fields: Fields, name: str, revision: Revision) -> list[Pr
     require(".didahului", revision.earlier, fields.papers)
     if check.found:
         return check.found
-    names, derived = known_names(fields, revision.paper), fields.papers[revision.paper].derived
-    own = columns_of(names[name])
-    said = {one.name: names[one.name] for one in fields.entries_of(revision.paper)}
-    said |= {one.name: names[one.name] for one in derived}
+    names = name_revision_inputs(fields, name, revision)
+    own, said = columns_of(names["awal"]), columns_of(names["pengubah"])
     require("", revision.targets, own)
     require(".ganti", revision.replaced.values(), said)
     require(".penyedia", revision.supplier.values(), said)
@@ -90,7 +88,7 @@ def _validate_revision(fields: Fields, name: str, revision: Revision) -> list[Pr
         if target in own and rows.source in said:
             require(key, [rows.key, *rows.columns, *rows.previous], columns_of(own[target]))
             require(key, sources, columns_of(said[rows.source]))
-    check.run(revision.derived, {**own, "awal": Parts(own), "pengubah": Parts(said)}, own)
+    check.run(revision.derived, names, own)
     return check.found
 
 

@@ -13,13 +13,24 @@ from functools import lru_cache
 from operator import ge, gt, le, lt
 from typing import Any, Final
 
-from pbj_rules.documents.fields.blanks import Blank
-from pbj_rules.documents.fields.formulas.base import NAME, NUMBER_OR_TEXT, Formula, Use
+from pbj_rules.documents.fields.blanks import Blank, OpenList
+from pbj_rules.documents.fields.formulas.base import (
+    NAME,
+    NUMBER_OR_TEXT,
+    Formula,
+    Use,
+    describe_constants,
+    find_split_number,
+)
 from pbj_rules.documents.fields.formulas.operands import Values, guess_missing, is_known, is_same, look_up
 from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
+from pbj_rules.engine.language.tree import Kind, Type
+from pbj_rules.engine.regulation.unclear import describe_unclear
+from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node, shapes
-from pbj_rules.inputs.declarations import Made, key
+from pbj_rules.inputs.declarations import Made, beside, key
+from pbj_rules.inputs.nodes import AfterComma
 from pbj_rules.inputs.shapes import Flag, MapOf, Text, TupleOf
 from pbj_rules.runtime.records import cached_property, frozen
 from pbj_rules.values.quantities import quantity_amount
@@ -40,6 +51,20 @@ _DAY_LIMIT: Final = _or_name(shapes.Day())
 _AMOUNT_LIMIT: Final = _or_name(_AMOUNT)
 
 
+def _doubt_comma(node: Node, place: shapes.Place) -> Problem | None:
+    """Return the problem of `[2,5]`, which may be one number. `[1,2,3]` is plainly three."""
+    for items in node.value.values():
+        number = find_split_number(items)
+        if number and not (len(items.value) > 2 and all(isinstance(item, AfterComma) for item in items.value[1:])):
+            remedy = f'untuk satu bilangan tulis `"{number}"`; untuk dua, beri spasi sesudah koma'
+            return describe_unclear(
+                f"rumus `{place.path}`",
+                f"`{number}` dalam daftar dibaca sebagai dua; {remedy}",
+                (place.file, items.line),
+            )
+    return None
+
+
 @frozen(kw_only=True)
 class Condition:
     """What one value must satisfy. ``present``, ``differs_from`` and ``alike`` never ask for a missing value."""
@@ -56,6 +81,7 @@ class Condition:
     differs_from: str = key(NAME, default="", name="bukan")
     tolerance: int = key(_AMOUNT, default=0, name="toleransi")
     alike: str = key(NAME, default="", name="seperti")
+    fault: Problem | None = beside(_doubt_comma)
 
     @cached_property
     def _folded(self) -> frozenset[str]:
@@ -202,7 +228,7 @@ class _Rows(TupleOf):
 class DecisionTable(Formula):
     """Gives one value, or a record where the rows have columns; nothing where no row holds.
 
-    With ``lists_all`` it gives a record for every row that is known to hold, and asks for nothing.
+    With ``lists_all`` it gives a record for every row that holds. While any row is open, that list is missing.
     """
 
     lines: tuple[TableRow, ...] = key(_Rows(Made(TableRow), 1), name="baris")
@@ -218,10 +244,22 @@ class DecisionTable(Formula):
 
     def value(self, known: Values) -> Any:
         if self.lists_all:
-            rows = (row.compute_cells(known) for row in self.lines if row.test(known) is True)
-            return [{name or "nilai": cell for name, cell in row.items()} for row in rows]
+            return self._list_holding(known)
         cells = self._choose_cells(known)
         return cells.get("", cells)
+
+    def get_fault(self) -> Problem | None:
+        return next(filter(None, (test.fault for row in self.lines for test in row.conditions.values())), None)
+
+    def _list_holding(self, known: Values) -> list[dict[str, Any]]:
+        rows = []
+        for row in self.lines:
+            outcome = row.test(known)
+            if isinstance(outcome, Blank):
+                return OpenList(outcome, {name or "nilai": outcome for name in row.cells})
+            if outcome:
+                rows.append({name or "nilai": cell for name, cell in row.compute_cells(known).items()})
+        return rows
 
     def _choose_cells(self, known: Values) -> dict[str, Any]:
         for row in self.lines:
@@ -234,13 +272,24 @@ class DecisionTable(Formula):
         return dict.fromkeys(self.lines[0].cells)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
-        columns = {
-            name: Worded(words=cell).meaning(names) if _is_text(cell) else Value(_name_kind(cell))
-            for name, cell in self.lines[0].cells.items()
-        }
+        columns = {name: self._describe_column(name, names) for name in self.lines[0].cells}
         if self.lists_all:
             return Items(Parts({name or "nilai": one for name, one in columns.items()}))
         return columns.get("", Parts(columns))
+
+    def _describe_column(self, name: str, names: Mapping[str, Meaning]) -> Meaning:
+        """Return the meaning of a column by its first row. A number there has the unit of a value further down."""
+        first = self.lines[0].cells[name]
+        if _is_text(first):
+            return Worded(words=first).meaning(names)
+        if isinstance(first, bool):
+            return Value("ya-tidak")
+        cells = [row.cells[name] for row in self.lines]
+        named = [Worded(words=cell).meaning(names) for cell in cells if _is_text(cell)]
+        kinds = {getattr(meaning, "kind", "") for meaning in named}
+        if "rupiah" in kinds:
+            return Value("bilangan", type=Type(Kind.RUPIAH))
+        return describe_constants(cell for cell in cells if not (_is_text(cell) and kinds == {"jumlah"}))
 
 
 def _list_codes(text: str) -> list[str]:
@@ -256,10 +305,6 @@ def _space_words(text: str) -> str:
 
 def _is_text(cell: Any) -> bool:
     return isinstance(cell, str) and not shapes.Number.is_one(cell)
-
-
-def _name_kind(cell: Any) -> str:
-    return "ya-tidak" if isinstance(cell, bool) else "bilangan"
 
 
 def _to_number(value: Any) -> Any:

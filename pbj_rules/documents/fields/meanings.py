@@ -9,6 +9,8 @@ from typing import Final
 
 from attrs import field, frozen
 
+from pbj_rules.engine.language.tree import Type
+
 __all__ = ["ANYTHING", "Items", "Meaning", "Parts", "Value", "columns_of", "meaning_at", "value_at", "values_in"]
 
 
@@ -18,7 +20,8 @@ class Value:
 
     ``choices``: all the values that it can have; empty where that is no closed list. ``title``: as a sentence says it.
     ``origin``: where it comes from (kasus, aturan, profil kantor, register, program); ``key``: the key to fill in
-    there, or what decides it. ``required``: whether a paper without it has a blank.
+    there, or what decides it. ``required``: whether a paper without it has a blank. ``type``: what an expression
+    takes it for, where ``kind`` does not say all: a percentage, or a unit.
     """
 
     kind: str = ""
@@ -27,6 +30,7 @@ class Value:
     origin: str = field(default="", eq=False)
     key: str = field(default="", eq=False)
     required: bool = field(default=True, eq=False)
+    type: Type | None = field(default=None, eq=False)
 
 
 @frozen

@@ -13,7 +13,7 @@ from attrs import define, field
 from pbj_rules.documents.fields.blanks import Blank, Blanks, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Fields, Revision, RowRevision, entry_at
 from pbj_rules.documents.fields.derived import Derived
-from pbj_rules.documents.fields.formulas.operands import is_known, is_same
+from pbj_rules.documents.fields.formulas.operands import MAKE_BLANK, is_known, is_same, make_lone_blank
 from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.runtime.tracking import Memo
@@ -116,9 +116,9 @@ class Reviser:
         change = _Change(new, f"isian.{self.name}", unknown)
         for name, source in revision.replaced.items():
             change.set_value(new, name, said[source], f"{path}.{source}")
-        known = ChainMap(new, {"awal": self.signed, "pengubah": said})
+        known = ChainMap(new, {"awal": self.signed, "pengubah": said, MAKE_BLANK: make_lone_blank})
         for one in revision.derived:
-            change.set_value(new, one.name, one.how.value(known))
+            change.set_value(new, one.name, one.compute(known))
         for name, rows in revision.rows.items():
             if is_known(new[name]) and is_known(said[rows.source]):
                 new[name] = [dict(row) for row in new[name]]
@@ -158,7 +158,10 @@ class Reviser:
 
     def _recompute(self, version: Revised, changed: set[str]) -> None:
         """Compute again what follows from changed values and cannot be typed: line totals, sums."""
-        shared, known = self.typed.fields.shared[self.name], ChainMap(version, self.signed)
+        shared, known = (
+            self.typed.fields.shared[self.name],
+            ChainMap(version, {MAKE_BLANK: make_lone_blank}, self.signed),
+        )
         settled = {*self.revision.replaced, *(one.name for one in self.revision.derived)}
         for one in self.derived:
             entry, rows = entry_at(shared.entries, one.name), version[one.name]
@@ -166,7 +169,7 @@ class Reviser:
                 version[one.name] = [{column.name: row[column.name] for column in entry.columns} for row in rows]
             elif entry or one.name in settled or changed.isdisjoint(name.split(".")[0] for name in one.looks_at):
                 continue
-            version[one.name] = one.how.value(known)
+            version[one.name] = one.compute(known)
             changed.add(one.name)
 
     def _cite(self, change: _Change, said: Mapping[str, Any]) -> None:

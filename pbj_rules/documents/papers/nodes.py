@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 from attrs import Factory, define
 
+from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.filling import Filler
-from pbj_rules.documents.fields.formulas.operands import CALENDAR, is_known
+from pbj_rules.documents.fields.formulas.operands import CALENDAR, MAKE_BLANK, is_known
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.papers.case_variables import CaseVariables
 from pbj_rules.documents.papers.sources import (
@@ -113,7 +114,7 @@ class Node(ABC):
         """Return what a formula gives, whatever is stated in its place."""
         formula = self._derived[at := self._order[name]]
         rows = self._complete_table(name, None) if formula.widens else None
-        return formula.how.value(self._get_scope(at)) if rows is None else rows
+        return formula.compute(self._get_scope(at)) if rows is None else rows
 
     def _complete_table(self, name: str, given: Any) -> Any:
         """Return a stated table with the cells that its formula adds; None where it adds none."""
@@ -128,9 +129,17 @@ class Node(ABC):
         def read_operand(name: str) -> Any:
             if name == CALENDAR:
                 return self.variables.common.profile.calendar
+            if name == MAKE_BLANK:
+                return partial(self._make_blank, self._derived[at])
             return self.read(name) if self._order.get(name, -1) < at else self.read_given(name)
 
         return _Operands((), read_operand)
+
+    def _make_blank(self, formula: Derived, reason: str, problem: Problem | None = None) -> Blank:
+        """Return the blank of a formula that has no value. A problem also stops the papers that read it."""
+        if problem is not None:
+            self.problems.add(self.paper, formula.name, [problem])
+        return self.variables.common.blanks.blank(self._locate(formula.name), formula.title, reason=reason)
 
     def _compute(self, name: str) -> Any:
         if not self._has_origins:

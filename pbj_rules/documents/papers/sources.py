@@ -14,7 +14,7 @@ from attrs import define, evolve
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.derived import Derived, Each
-from pbj_rules.documents.fields.formulas.arithmetic import Calculated, Days, Later
+from pbj_rules.documents.fields.formulas.expressions import ExpressionFormula
 from pbj_rules.documents.fields.formulas.operands import SINGLE_VALUES
 from pbj_rules.documents.fields.formulas.tables import Counted, Summed
 from pbj_rules.documents.fields.formulas.wording import First
@@ -231,9 +231,10 @@ def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
     if isinstance(how, First):  # another name for a calculation, such as a total
         earlier = list(takewhile(lambda one: one is not formula, siblings))
         return all(any(one.name == term and _is_exact(one, earlier) for one in earlier) for term in how.terms)
-    if isinstance(how, Later):  # the law's period is a limit, within which somebody chooses the day
-        return isinstance(how.days, str) and not how.days.startswith("menurut_aturan.")
-    return isinstance(how, Calculated | Summed | Counted | Days)
+    if isinstance(how, ExpressionFormula) and how.gives_date:
+        # The law's period is a limit, within which somebody chooses the day.
+        return bool(how.period) and not how.period.startswith("menurut_aturan.")
+    return isinstance(how, ExpressionFormula | Summed | Counted)
 
 
 def drop_blanks(value: Any) -> Any:

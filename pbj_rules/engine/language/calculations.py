@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Callable, Iterator
 from datetime import date
 from decimal import MAX_PREC, Context, Decimal, localcontext
@@ -32,16 +31,12 @@ from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_ki
 from pbj_rules.inputs.shapes import FIRST_DAY
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.money import SEN
-from pbj_rules.values.numbers import round_decimal
+from pbj_rules.values.numbers import ROUNDINGS, round_decimal
+from pbj_rules.values.quotients import round_for_show
 
 __all__ = ["Calculator", "compile_term"]
 
 _EXACT: Final = Context(MAX_PREC)  # Decimals are only added and multiplied; a quotient is a Fraction
-_ROUNDINGS: Final[dict[str, Callable[[Fraction], int | Decimal]]] = {
-    "ke-atas": math.ceil,
-    "ke-bawah": math.floor,
-    "terdekat": lambda number: round_decimal(number, places=0),
-}
 _MOST_NAMED: Final = 5
 
 
@@ -148,10 +143,10 @@ class Calculator:
         if not isinstance(value, Decimal | Fraction):
             return value
         if self.calculation.rounding:
-            return _ROUNDINGS[self.calculation.rounding](Fraction(value))
+            return ROUNDINGS[self.calculation.rounding](Fraction(value))
         if kind is Kind.RUPIAH:
             return _round_to_sen(value)
-        return round_decimal(value)
+        return round_for_show(value)
 
     def _bind_names(self, values: Values, lists: Collections) -> Bindings:
         names = {symbol.name: values.get(symbol.name) for symbol in self.calculation.inputs}

@@ -55,14 +55,23 @@ from pbj_rules.engine.language.tree import (
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.dates import add_months, find_date
 from pbj_rules.values.quantities import quantity_amount
+from pbj_rules.values.quotients import get_exact
 
-__all__ = ["MAX_WORKING_DAYS", "CompiledExpression", "Compiler", "WorkingDays"]
+__all__ = [
+    "EXTREMES",
+    "MAX_WORKING_DAYS",
+    "CompiledExpression",
+    "Compiler",
+    "WorkingDays",
+    "multiply",
+    "read_percentage",
+]
 
 CompiledExpression: TypeAlias = "Callable[[Bindings], Any]"
 
 MAX_WORKING_DAYS: Final = 1000  # that are added to a day, one by one
 _STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
-_EXTREMES: Final[Mapping[str, Callable[..., Any]]] = {"terkecil": min, "terbesar": max}
+EXTREMES: Final[Mapping[str, Callable[..., Any]]] = {"terkecil": min, "terbesar": max}
 _ABSENT: Final[tuple[object, ...]] = (None, "", (), [], {})
 
 
@@ -130,20 +139,20 @@ class Compiler:
             case Subtrahend(part):
                 return self.apply(operator.neg, part)
             case Product(parts):
-                return self.apply(_multiply, *parts)
+                return self.apply(multiply, *parts)
             case Divisor(part):
                 return self.apply(_invert, part)
             case Extreme(word, first, second):
-                return self.apply(_EXTREMES[word], first, second)
+                return self.apply(EXTREMES[word], first, second)
             case Difference(first, second):
                 return self.apply(_measure_distance, first, second)
             case AddDays(day, days, working):
-                return self.apply(self.add_working_days if working else _add_calendar_days, day, days)
+                return self.apply(self.add_working_days if working else self.add_calendar_days, day, days)
             case AddMonths(day, number, unit):
                 return self.apply(partial(_add_periods, 12 if unit == YEARS else 1), day, number)
             case DaysBetween(first, last, working):
                 count = self.count_working_days if working else _count_calendar_days
-                return _apply_unless_none([self.day(first), self.day(last)], count)
+                return self.combine([self.day(first), self.day(last)], count)
             case Total(term, elements, _, condition, word):
                 return self.gather(word, self.expression(term), elements, condition)
             case Count(elements, condition):
@@ -151,7 +160,11 @@ class Compiler:
 
     def apply(self, function: Callable[..., Any], *operands: Expression) -> CompiledExpression:
         """Compile a function of some values."""
-        return _apply_unless_none([self.expression(operand) for operand in operands], function)
+        return self.combine([self.expression(operand) for operand in operands], function)
+
+    def combine(self, operands: list[CompiledExpression], function: Callable[..., Any]) -> CompiledExpression:
+        """Compile a function of some compiled values. It gives None if any of them is None."""
+        return _apply_unless_none(operands, function)
 
     def symbol(self, symbol: Symbol) -> CompiledExpression:
         """Compile a name. A case holds a percentage as 80, and a calculation needs 0.8."""
@@ -159,8 +172,8 @@ class Compiler:
         if symbol.type.kind is Kind.AMOUNT:
             return _apply_unless_none([read], _read_quantity)
         if symbol.type.kind is Kind.SHARE and symbol.type.unit != RATIO:
-            return _apply_unless_none([read], _read_percentage)
-        return read
+            return _apply_unless_none([read], read_percentage)
+        return _apply_unless_none([read], get_exact) if symbol.type.kind is Kind.NUMBER else read
 
     def compile_lookup(self, symbol: Symbol) -> CompiledExpression:
         """Compile a name to its value as the case holds it."""
@@ -224,7 +237,7 @@ class Compiler:
                 values.append(value)
             if is_empty and not self.trusts_empty_lists:
                 return None
-            return _add(*values) if word == "jumlah" else _EXTREMES[word](values, default=None)
+            return _add(*values) if word == "jumlah" else EXTREMES[word](values, default=None)
 
         return compute
 
@@ -236,6 +249,12 @@ class Compiler:
 
     def is_holiday(self, day: date) -> bool | None:
         return bool(self.calendar().closed(day))
+
+    def add_calendar_days(self, day: date, number: Any) -> date | None:
+        """Return None for part of a day, and beyond the calendar."""
+        if number % 1 or not (date.min - day).days <= number <= (date.max - day).days:
+            return None
+        return day + timedelta(int(number))
 
     def add_working_days(self, day: date, number: Any) -> date | None:
         """Return None for part of a day, for too many, and where the holidays of a year are not known."""
@@ -288,7 +307,8 @@ def _add(*numbers: Any) -> Any:
     return sum(_align(numbers))
 
 
-def _multiply(*numbers: Any) -> Any:
+def multiply(*numbers: Any) -> Any:
+    """Return the exact product."""
     return prod(_align(numbers))
 
 
@@ -303,13 +323,6 @@ def _invert(number: Any) -> Fraction | None:
 
 def _measure_distance(first: Any, second: Any) -> Any:
     return abs(_add(first, -second))
-
-
-def _add_calendar_days(day: date, number: Any) -> date | None:
-    """Return None for part of a day, and beyond the calendar."""
-    if number % 1 or not (date.min - day).days <= number <= (date.max - day).days:
-        return None
-    return day + timedelta(int(number))
 
 
 def _add_periods(months_each: int, day: date, number: Any) -> date | None:
@@ -328,11 +341,13 @@ def _count_calendar_days(first: date, last: date) -> int:
 
 def _read_quantity(value: Any) -> Any:
     """Papers write a quantity as a text. One that was computed is a number already."""
-    return quantity_amount(value) if isinstance(value, str) else value
+    return quantity_amount(value) if isinstance(value, str) else get_exact(value)
 
 
-def _read_percentage(number: int | Decimal) -> Decimal:
-    return Decimal(number).scaleb(-2)
+def read_percentage(number: int | Decimal) -> Decimal | Fraction:
+    """Return 0.8 for the 80 that a case holds."""
+    exact = get_exact(number)
+    return exact / 100 if isinstance(exact, Fraction) else Decimal(exact).scaleb(-2)
 
 
 def _compile_path(path: str) -> CompiledExpression:

@@ -138,11 +138,15 @@ class Difference:
 
 @frozen
 class DaysBetween:
-    """The days after ``first`` until ``last``, which counts; with ``working`` those on which offices work."""
+    """The days after ``first`` until ``last``, which counts; with ``working`` those on which offices work.
+
+    ``says_calendar``: it is written as `hari kalender`, so it is unclear beside working days.
+    """
 
     first: Expression
     last: Expression
     working: bool
+    says_calendar: bool = False
 
     @property
     def type(self) -> Type:

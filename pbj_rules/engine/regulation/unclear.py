@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from pbj_rules.engine.language.doubts import find_doubt
 from pbj_rules.engine.language.tree import Type, declare_type
@@ -12,7 +12,9 @@ from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.declarations import Position
 
-__all__ = ["describe_unclear", "find_unclear", "name_condition", "name_fact", "name_result"]
+__all__ = ["UNCLEAR", "describe_unclear", "find_unclear", "name_condition", "name_fact", "name_result"]
+
+UNCLEAR: Final = "hitungan-tidak-jelas"
 
 
 class _Written(NamedTuple):
@@ -46,12 +48,13 @@ def find_unclear(facts: Iterable[Fact], rows: Iterable[Row]) -> dict[str, Proble
     for written in (*_list_derivations(facts), *_list_row_expressions(rows)):
         doubt = find_doubt(written.tree, written.declared) if written.tree is not None else ""
         if doubt:
-            found[written.name] = Problem(describe_unclear(written.title or written.name, doubt), *written.position)
+            found[written.name] = describe_unclear(written.title or written.name, doubt, written.position)
     return found
 
 
-def describe_unclear(name: str, doubt: str) -> str:
-    return f"{name} tidak jelas: {doubt}"
+def describe_unclear(name: str, doubt: str, position: Position) -> Problem:
+    """Return the problem of an unclear expression."""
+    return Problem(f"{name} tidak jelas: {doubt}", *position, kode=UNCLEAR)
 
 
 def _list_derivations(facts: Iterable[Fact]) -> Iterator[_Written]:

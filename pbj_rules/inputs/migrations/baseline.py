@@ -18,10 +18,11 @@ from pbj_rules.inputs.migrations.merge import Merge
 from pbj_rules.inputs.migrations.plan import Plan, drop_keys, parse_yaml
 from pbj_rules.runtime.open_files import read_whole
 
-__all__ = ["FIRST", "SECOND", "Baseline"]
+__all__ = ["BEFORE_EXPRESSIONS", "FIRST", "SECOND", "Baseline"]
 
 FIRST: Final = "ca2de4e"
 SECOND: Final = "0be4d61"
+BEFORE_EXPRESSIONS: Final = "e3936d1"  # only its field files that calculate
 
 
 @frozen

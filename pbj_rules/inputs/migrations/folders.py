@@ -40,21 +40,34 @@ class Upgrade:
     backup: Path | None
 
 
-def upgrade_folder(folder: Path, kind: Kind, validate: Callable[[Path], None], plan: Plan | None = None) -> Upgrade:
+def upgrade_folder(
+    folder: Path,
+    kind: Kind,
+    validate: Callable[[Path], None],
+    plan: Plan | None = None,
+    revise: Callable[[Path], Plan] | None = None,
+) -> Upgrade:
     """Upgrade a folder in place; a layer takes the folders beneath it along.
 
     ``validate`` gets an upgraded copy and raises InputError to refuse it. After any error the folder is unchanged.
-    ``plan``: further changes, which the caller has worked out.
+    ``plan``: further changes, which the caller has worked out. ``revise`` plans those for which the upgraded folder
+    must be loaded.
     """
     folder, plan = folder.resolve(), plan or Plan()
     with _refuse_malformed(folder):
         roots = [*_list_beneath(folder), folder]
         {"kantor": _plan_office, "aturan": _plan_rules, "templat": migrate_templates}[kind](plan, folder)
+    if revise is not None:
+        with _copy_upgraded(plan, roots) as copy:
+            revision = revise(copy)
+        plan.files.update({folder / file.relative_to(copy): content for file, content in revision.files.items()})
+        plan.notes.extend(note.replace(str(copy), str(folder)) for note in revision.notes)
     if not plan.files:
         validate(folder)
         return Upgrade((), tuple(plan.notes), None)
     require_closed(plan.files)  # before a copy is left beside the folder
-    _try_out(plan, roots, validate)
+    with _copy_upgraded(plan, roots) as copy:
+        validate(copy)
     names = (f"{folder.name}.sebelum-{VERSION}{f'-{number}' if number > 1 else ''}" for number in count(1))
     backup = next(path for name in names if not (path := folder.with_name(name)).exists())
     backup.mkdir()
@@ -110,13 +123,18 @@ def _list_beneath(folder: Path) -> list[Path]:
     return chain[:-1]
 
 
-def _try_out(plan: Plan, roots: Sequence[Path], validate: Callable[[Path], None]) -> None:
+@contextmanager
+def _copy_upgraded(plan: Plan, roots: Sequence[Path]) -> Iterator[Path]:
+    """Yield the folder as the plan leaves it. An error about its files names the user's own."""
+    if not plan.files:
+        yield roots[-1]
+        return
     home = roots[-1].parent
     with TemporaryDirectory(ignore_cleanup_errors=True) as name:
         _copy_folders(roots, Path(name), "*.sqlite*", ".*")
         write_files((Path(name, file.relative_to(home)), content) for file, content in plan.files.items())
         try:
-            validate(Path(name, roots[-1].name))
+            yield Path(name, roots[-1].name)
         except InputError as error:
             # The lines are those of the converted files, which the user will not see.
             problems = [

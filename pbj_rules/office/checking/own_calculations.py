@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.formulas.expressions import ExpressionFormula
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
-from pbj_rules.inputs import read_file
-from pbj_rules.inputs.places import values_at_places
-from pbj_rules.inputs.shapes import Flag, nearest
+from pbj_rules.inputs.shapes import nearest
 
 __all__ = ["find_unknown_sources", "list_weekday_formulas"]
 
@@ -51,12 +51,10 @@ def _describe_source(source: str, fields: Fields) -> tuple[str, str] | None:
 
 def list_weekday_formulas(templates: TemplateFolder) -> Iterator[str]:
     """Yield a warning for each of an office's formulas that skips weekends, and counts a holiday as a working day."""
-    own_files = [file for file in templates.field_files if templates.own and file.is_relative_to(templates.own)]
-    for file in own_files:
-        for place, value in values_at_places(read_file(file, cached=True).plain()):
-            formula, _, key = place.rpartition(".tanggal.")
-            if key == "tanpa_akhir_pekan" and Flag.meant(value):
-                yield (
-                    f"{file.name}: rumus `{formula}` melewati Sabtu dan Minggu, tetapi tidak hari libur. Untuk hari "
-                    "kerja menurut kalender kantor, ganti `tanpa_akhir_pekan` dengan `hari_kerja`."
-                )
+    for value in templates.fields.list_derived():
+        if isinstance(value.how, ExpressionFormula) and value.how.counts_holidays:
+            yield (
+                f"{Path(value.how.written_at[0] or '').name}: rumus `{value.name}` melewati Sabtu dan Minggu, tetapi "
+                "tidak hari libur. Untuk hari kerja menurut kalender kantor, tulis `nilai: TANGGAL + N hari kerja` "
+                "tanpa `tanpa_akhir_pekan`."
+            )

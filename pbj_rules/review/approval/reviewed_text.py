@@ -11,7 +11,7 @@ from attrs import frozen
 
 from pbj_rules.documents.checks.parameters import list_limits
 from pbj_rules.documents.fields.blanks import MARKED
-from pbj_rules.documents.fields.formulas.arithmetic import Later
+from pbj_rules.documents.fields.formulas.expressions import ExpressionFormula
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.ooxml.shown_words import words_of
@@ -139,7 +139,8 @@ def _list_lengths(source: ValueSource, case: Case, regulation: Regulation) -> di
         if name in regulation.tenggat:
             lengths[f"{place}.{name}"] = str(get_length(case, regulation.tenggat[name]))
     for formula in source.formulas:
-        days = str(formula.how.days) if formula.name == source.entry.name and isinstance(formula.how, Later) else ""
+        how = formula.how
+        days = how.period if formula.name == source.entry.name and isinstance(how, ExpressionFormula) else ""
         if days.startswith(_LIMITS):
             lengths[f"{place}.{days}"] = str(list_limits(case).get(days.removeprefix(_LIMITS)))
     return lengths

@@ -162,7 +162,7 @@ def test_a_footnote_about_a_foreign_currency_refuses_the_amounts(program, name, 
     lines = [";".join(headings), ";".join(map(str, cells)), note]
     preview = Preview(program, "\n".join(lines), address)
     assert ("padahal hanya rupiah yang dicakup; lihat “" in preview.text) is is_foreign
-    assert ("1 baris diambil" in preview.text) is not is_foreign
+    assert ("0 baris diambil" in preview.text) is is_foreign
 
 
 def test_an_item_that_names_a_currency_is_no_footnote(program):

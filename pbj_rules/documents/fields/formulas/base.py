@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import pairwise
 from typing import Any, Final
 
 import attrs
@@ -11,7 +12,10 @@ from pbj_rules.documents.fields.formulas.operands import (
     Values,
 )
 from pbj_rules.documents.fields.meanings import Meaning, Value
+from pbj_rules.engine.language.tree import BARE, Kind, Type
+from pbj_rules.errors import Problem
 from pbj_rules.inputs import shapes
+from pbj_rules.inputs.nodes import AfterComma, Node
 from pbj_rules.inputs.shapes import Text, TupleOf
 from pbj_rules.runtime.records import frozen
 
@@ -51,6 +55,10 @@ class Formula:
     rows = ""
     gives = COUNT
 
+    def get_fault(self) -> Problem | None:
+        """Return what is unclear about it. It then loads, but gives no value."""
+        return None
+
     def uses(self) -> Iterator[Use]:
         for item in attrs.fields(type(self)):
             told, given = item.metadata, getattr(self, item.name)
@@ -68,3 +76,17 @@ class Formula:
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # most look at them
         return self.gives
+
+
+def describe_constants(cells: Iterable[Any]) -> Value:
+    """Return the meaning of the numbers that a table lists. Like those in an expression, they fit any unit."""
+    is_whole = all(isinstance(cell, int) for cell in cells)
+    return Value("bilangan", type=Type(Kind.COUNT if is_whole else Kind.NUMBER, unit=BARE))
+
+
+def find_split_number(items: Node) -> str:
+    """Return a number such as `1,5` that a list in brackets has read as two; empty if there is none."""
+    for first, second in pairwise(items.value if isinstance(items.value, list) else ()):
+        if isinstance(second, AfterComma):
+            return f"{first.value},{second.value}"
+    return ""

@@ -9,8 +9,18 @@ from functools import cached_property
 from itertools import chain
 from typing import Any, Final
 
-from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
-from pbj_rules.documents.fields.formulas.base import COUNT, NAME, NUMBER_OR_TEXT, TERMS, Formula, Use
+from attrs import evolve
+
+from pbj_rules.documents.fields.blanks import Blank, OpenList, PartlyBlank
+from pbj_rules.documents.fields.formulas.base import (
+    COUNT,
+    NAME,
+    NUMBER_OR_TEXT,
+    TERMS,
+    Formula,
+    Use,
+    describe_constants,
+)
 from pbj_rules.documents.fields.formulas.operands import (
     SINGLE_VALUES,
     Sparse,
@@ -48,7 +58,8 @@ class First(Formula):
         return first
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
-        return next((meaning_at(names, one.name) for one in self.uses()), COUNT)
+        constant = evolve(COUNT, type=describe_constants(self.terms).type)
+        return next((meaning_at(names, one.name) for one in self.uses()), constant)
 
 
 @frozen(kw_only=True)
@@ -82,7 +93,10 @@ class Looked(Formula):
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
         told = next(iter((*self.exact.values(), *self.since.values(), self.rest)))
-        return Value("teks" if isinstance(told, str) else "bilangan")
+        if isinstance(told, str):
+            return Value("teks")
+        cells = (*self.exact.values(), *self.since.values(), self.rest)
+        return describe_constants(cell for cell in cells if cell is not None)
 
 
 @frozen(kw_only=True)
@@ -95,6 +109,17 @@ class Unit(Formula):
     def value(self, known: Values) -> Any:
         value = look_up(known, self.name)
         return quantity_unit(value) if isinstance(value, str) else value
+
+
+@frozen(kw_only=True)
+class Year(Formula):
+    """The year of a date."""
+
+    day: str = key(NAME, name="dari", looks_at="tanggal")
+
+    def value(self, known: Values) -> Any:
+        day = look_up(known, self.day)
+        return day.year if isinstance(day, date) else day
 
 
 @frozen(kw_only=True)
@@ -157,6 +182,8 @@ class Listed(Formula):
         for entry in self.entries:
             if isinstance(entry, str):
                 found = look_up(known, entry)
+                if isinstance(found, OpenList):
+                    return found
                 made += [found] if isinstance(found, Mapping) else list_rows(found)
             else:
                 made.append(Sparse({name: Worded(words=cell).value(known) for name, cell in entry.items()}))
