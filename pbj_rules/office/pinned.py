@@ -85,7 +85,7 @@ class PinnedOffice(OfficeParts):
 
     @cached_property
     def _bare_engine(self) -> Engine:
-        return Engine.of(self.library)
+        return evolve(Engine.of(self.library), keeps_unclear=True)
 
     @cached_property
     def _today(self) -> Mapping[str, Regulation]:

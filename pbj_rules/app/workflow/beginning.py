@@ -57,6 +57,7 @@ def store_package(
     """Store a new package within a transaction. ``given``: the parts of the file that the caller wrote."""
     office, kept = access.office, access.kept
     routed = add_route_papers(office, case)
+    office.pins.refuse_unclear(routed)
     package = Package(kept.cases.begin(routed, access.who, now, kept.snapshots.save(rules)), office)
     package.prepared.validate()
     if not office.is_example:

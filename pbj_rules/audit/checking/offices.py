@@ -108,6 +108,7 @@ def _check_rules(office: OfficeParts, folders: rules.Folders, report: Report) ->
             report.problems += rules.check_dated_versions(office, folders)
             report.warnings += rules.list_conflicts(office, folders)
             report.warnings += rules.list_doubts(office, folders)
+            report.problems += rules.list_unclear(office, folders)
     if office.rules is not None:
         report.warnings += rules.list_namesakes(report.regulations)
 
@@ -171,8 +172,9 @@ def _check_bare_fields(office: OfficeParts) -> list[Problem]:
 
 
 def _check_calculations(office: OfficeParts, report: Report) -> None:
-    """Report sources that nobody can type, and formulas that ignore holidays."""
+    """Report unclear formulas, those that ignore holidays, and sources that nobody can type."""
     templates = office.templates
+    report.problems += dict.fromkeys(value.fault for value in templates.fields.list_derived() if value.fault)
     report.warnings += list_weekday_formulas(templates)
     for regulation in report.regulations:
         report.problems += find_unknown_sources(regulation, templates.fields)

@@ -31,7 +31,6 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
     for bypass in regulation.bypasses:
         yield from _describe_bypass(bypass, prover.witnesses)
     yield from _find_idle_changes(regulation)
-    yield from regulation.unclear.values()
     for sop in regulation.sop.values():
         reached = find_reachable([sop.first.id], lambda row_id: successors(regulation.row(row_id)))
         for row in sop.baris.values():

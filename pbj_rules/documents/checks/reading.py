@@ -9,11 +9,14 @@ from operator import methodcaller
 from pathlib import Path
 from typing import Final, TypeVar
 
+from attrs import evolve
+
 from pbj_rules.documents.checks.names import names_of
 from pbj_rules.documents.checks.rate_tables import expand_rate_tables
 from pbj_rules.documents.checks.spacings import derive_spacing
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadCure, ReadFinding, list_named
 from pbj_rules.documents.checks.values import Name
+from pbj_rules.documents.checks.working_days import follow_working_days, name_working_days, recount_named_days
 from pbj_rules.documents.fields.clashes import list_clashes
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.definitions import Definitions
@@ -73,9 +76,7 @@ def _identify(problem: Problem) -> tuple[object, ...]:
 
 
 def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> tuple[ReadChecks, list[Problem]]:
-    reader = _Reader(
-        names_of(regulation, fields, definitions), read_part_values(fields), _list_unclear_facts(regulation)
-    )
+    reader = _Reader(names_of(regulation, fields, definitions), read_part_values(fields), regulation)
     reader.order(regulation.naskah_berurutan)
     quantities = {
         name: read
@@ -94,19 +95,25 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
     names = {name: one.found for name, one in reader.names.items()}
     spacings = LazyMapping(_collect_spacings(findings, definitions, reader))
     checks = ReadChecks(
-        names, quantities, tuple(findings), dropped, spacings, reader.unclear, terms=definitions.findings
+        names,
+        quantities,
+        tuple(findings),
+        dropped,
+        spacings,
+        tuple(dict.fromkeys(reader.unclear)),
+        terms=definitions.findings,
     )
     clashes = list_clashes(regulation, reader.failing) if reader.failing else []
     return checks, clashes or reader.problems
 
 
-def _list_unclear_facts(regulation: Regulation) -> dict[str, tuple[str, ...]]:
-    """Return the warnings that come with each derived fact, also for those that it reads."""
-    warnings: dict[str, tuple[str, ...]] = {}
+def _list_unclear_facts(regulation: Regulation) -> dict[str, tuple[Problem, ...]]:
+    """Return what is unclear in each derived fact, also in those that it reads."""
+    problems = {}
     for fact in regulation.fakta.values() if regulation.unclear else ():
         names = [name_fact(derived.id) for derived in list_derived([fact.symbol], regulation.fakta)]
-        warnings[fact.id] = tuple(regulation.unclear[name].message for name in names if name in regulation.unclear)
-    return warnings
+        problems[fact.id] = tuple(regulation.unclear[name] for name in names if name in regulation.unclear)
+    return problems
 
 
 def _collect_spacings(
@@ -126,7 +133,11 @@ def _collect_spacings(
             if isinstance(name, str) and name not in reader.names:
                 message, remedy = f"parameter `{name}` tidak dikenal", nearest(name, reader.names)
                 reader.problems.append(Problem(message, "definisi.yaml", path=f"jadwal.jarak.{check}", remedy=remedy))
-    return {check: listed for check, listed in spacings.items() if listed}
+    followed = {}
+    for check, listed in spacings.items():
+        if listed:
+            followed[check] = tuple(follow_working_days(spacing, reader.subjects) for spacing in listed)
+    return followed
 
 
 def is_shipped_file(file: str | None) -> bool:
@@ -142,15 +153,14 @@ def _hold_computed(of: Type) -> Type:
 class _Reader:
     """``subjects``: what the names stand for, those of quantities that were read included.
 
-    ``warnings``: those that come with a fact or a quantity that rests on something unclear.
+    ``doubts``: by each fact and quantity, the unclear expressions that it rests on.
     """
 
-    def __init__(
-        self, names: dict[str, Name], tables: Mapping[str, Derived], warnings: dict[str, tuple[str, ...]]
-    ) -> None:
-        self.warnings = warnings
+    def __init__(self, names: dict[str, Name], tables: Mapping[str, Derived], regulation: Regulation) -> None:
+        self.doubts = _list_unclear_facts(regulation)
+        self.rates = regulation.rates
         self.failing: set[str] = set()  # the names at which shipped checks cannot be read
-        self.unclear: dict[str, tuple[str, ...]] = {}
+        self.unclear: list[Problem] = []
         self.names = names
         self.tables = tables
         self.subjects = {name: one.subject for name, one in names.items()}
@@ -176,19 +186,19 @@ class _Reader:
         self.subjects[name] = Subject(formula.judul, _hold_computed(Type(formula.tipe)))
         self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
         read = tuple(one for one in amounts if one is not None)
-        self.warnings[name] = self.doubt("besaran", name, formula, read)
+        self.doubts[name] = self.doubt("besaran", name, formula, read)
         return read
 
-    def doubt(self, sort: str, owner: str, at: Finding | Formula, trees: Sequence[object]) -> tuple[str, ...]:
-        """Note what is unclear in a check or a quantity. Return that, with the warnings of the names that it reads."""
-        own = []
+    def doubt(self, sort: str, owner: str, at: Finding | Formula, trees: Sequence[object]) -> tuple[Problem, ...]:
+        """Note what is unclear in a check or a quantity. Return that, with the doubts of the names that it reads."""
+        found = []
         for tree in () if is_shipped_file(at.file) else trees:
-            if doubt := find_doubt(tree):
-                own.append(describe_unclear(f"{sort} `{owner}`", doubt, (at.file, at.line)).message)
-        if own:
-            self.unclear[owner] = tuple(dict.fromkeys((*self.unclear.get(owner, ()), *own)))
-        names = list_named(tuple(trees), {}) if any(self.warnings.values()) else ()
-        return tuple(dict.fromkeys((*own, *(warning for name in names for warning in self.warnings.get(name, ())))))
+            if doubt := find_doubt(tree, rates=self.rates):
+                found.append(describe_unclear(f"{sort} `{owner}`", doubt, (at.file, at.line)))
+        self.unclear += found
+        for name in list_named(tuple(trees), {}) if any(self.doubts.values()) else ():
+            found += self.doubts.get(name, ())
+        return tuple(dict.fromkeys(found))
 
     def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
         before = len(self.problems)
@@ -219,11 +229,18 @@ class _Reader:
                 known[name] = Subject(name.replace("_", " "), _hold_computed(term.type))
                 rests_on[name] = list_named(term, rests_on)
         tree = self.read(parse_statement, finding.bila, known, check.id, finding)
+        is_shipped = is_shipped_file(finding.file)
+        if is_shipped and (recounted := recount_named_days(tree, values)):
+            values |= recounted
+            known |= {name: evolve(known[name], type=term.type) for name, term in recounted.items()}
+            tree = self.read(parse_statement, finding.bila, known, check.id, finding)
         told: list[str | Expression] = []
         for number, words in enumerate(_VALUE.split(finding.pesan)):
             part = self.read(parse_expression, words, known, check.id, finding) if number % 2 else words
             if part:
                 told.append(part)
+        if is_shipped:
+            told = name_working_days(told)
         right = [
             (place.name, value)
             for name, words in finding.seharusnya.items()

@@ -12,6 +12,7 @@ from pbj_rules.documents.checks.values import Found
 from pbj_rules.documents.fields.definitions import FindingTerms
 from pbj_rules.engine.language.statements import Elements, Expression, Statement
 from pbj_rules.engine.language.tree import Symbol
+from pbj_rules.errors import Problem
 from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
@@ -46,7 +47,7 @@ class ReadFinding:
     """What a check finds. ``told``: words, and between them values; ``compared``: the names whose places are told.
 
     ``right``: by name what a value should be. ``asks``: it never blocks, whatever the level of its check.
-    ``unclear``: a warning for each unclear expression that it rests on.
+    ``unclear``: the unclear expressions that it rests on.
     """
 
     check: str
@@ -58,14 +59,14 @@ class ReadFinding:
     right: tuple[tuple[str, Expression], ...]
     asks: bool = False
     cures: tuple[ReadCure, ...] = ()
-    unclear: tuple[str, ...] = ()
+    unclear: tuple[Problem, ...] = ()
 
 
 @frozen
 class ReadChecks:
     """``dropped``: the checks with a finding that an older template folder cannot serve, and the words in those.
 
-    ``unclear``: the warnings about each check and quantity that is written unclearly, by its id.
+    ``unclear``: what is written unclearly in its checks and quantities.
     """
 
     names: Mapping[str, Found]
@@ -74,7 +75,7 @@ class ReadChecks:
     dropped: Mapping[str, frozenset[str]] = field(factory=dict)
     terms: FindingTerms = field(kw_only=True)
     spacings: Mapping[str, tuple[Spacing, ...]] = field(factory=dict)  # what each demands of proposed dates
-    unclear: Mapping[str, tuple[str, ...]] = field(factory=dict)
+    unclear: tuple[Problem, ...] = ()
 
 
 def list_compared_places(finding: ReadFinding, names: Mapping[str, Found]) -> set[str]:

@@ -19,9 +19,10 @@ from pbj_rules.documents.fields.formulas.parsing import parse_formula, translate
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts
 from pbj_rules.documents.fields.names import given_to, name_revision_inputs, package_name, scoring_names, shared_names
 from pbj_rules.engine.language.lexer import ConditionError
-from pbj_rules.engine.language.tree import BARE, Kind, Type
+from pbj_rules.engine.language.tree import BARE, Kind, Type, symbols_of
 from pbj_rules.engine.regulation.library import in_force, shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.unclear import describe_unclear
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.runtime.lazy_mapping import Deferred
 from pbj_rules.runtime.records import frozen
@@ -129,11 +130,22 @@ class _FormulaParser:
         if not isinstance(how, ExpressionFormula) or not self._is_due(how):
             return value
         try:
-            return evolve(value, how=parse_formula(how, value.name, names, self._rates))
+            return evolve(value, how=self._doubt_units(parse_formula(how, value.name, names, self._rates), value.name))
         except ConditionError as error:
             message, path = error.describe(how.text), f"turunan.{value.name}.nilai"
             self.problems.append(Problem(message, *how.written_at, path, error.expected, error.remedy, "kondisi-salah"))
             return value
+
+    def _doubt_units(self, formula: ExpressionFormula, name: str) -> ExpressionFormula:
+        """A formula is parsed once for the cases of all days, so it cannot follow a unit that has changed."""
+        for law in self.fields.own_rules:
+            for symbol in symbols_of(formula.tree):
+                head, _, read = symbol.name.partition(".")
+                is_parameter = head in ("parameter", "menurut_aturan") and read in law.parameter
+                if is_parameter and law.parameter[read].has_dated_unit:
+                    doubt = f"satuan `{read}` berubah menurut tanggal kasus; hitung dalam aturan, sebagai `hasil`"
+                    return evolve(formula, fault=describe_unclear(f"rumus `{name}`", doubt, formula.written_at))
+        return formula
 
     def _add_types(self, meaning: Meaning, path: str) -> Meaning:
         """Return a meaning with the types that the rules declare for it, or for its parts."""

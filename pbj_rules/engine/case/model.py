@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from attrs import asdict, evolve, field, frozen
 
@@ -20,9 +20,18 @@ from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 from pbj_rules.values.numbers import write_decimal
 
-__all__ = ["Case", "FirmDay", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
+__all__ = ["Case", "FirmDay", "Limit", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
 
 TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
+
+
+class Limit(NamedTuple):
+    """A parameter as the papers of one case read it. ``basis``: what they cite for it."""
+
+    name: str
+    number: Money
+    basis: str
+    unit: str
 
 
 class PlannedValue:
@@ -80,7 +89,7 @@ class Case:
     timeline: Timeline | None = field(default=None, eq=False)
     screened: tuple[ScreenedBidder, ...] = ()
     turns: tuple[tuple[tuple[str, int], int], ...] = ()
-    limits: tuple[tuple[str, Money, str], ...] = field(default=(), eq=False)
+    limits: tuple[Limit, ...] = field(default=(), eq=False)
 
     def __hash__(self) -> int:
         return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common

@@ -9,6 +9,7 @@ from attrs import field, frozen
 LAW: Final = "regulasi"
 BLACKLIST: Final = "daftar_hitam"
 DOUBTFUL_CALCULATION: Final = "hitungan-diragukan"  # its place is the id of a row
+UNCLEAR: Final = "hitungan-tidak-jelas"
 AMBIGUOUS_VALUE: Final = "nilai-bermakna-ganda"
 DOUBTFUL_MATCH: Final = "daftar-hitam-ragu"
 CHANGED_LIST: Final = "daftar-hitam-berubah"

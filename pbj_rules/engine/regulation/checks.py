@@ -150,6 +150,7 @@ class Check:
     id: str = key(Single("pemeriksaan"))
     tingkat: Severity = key(Choice(("salah", "periksa"), Severity), "salah menahan naskah final, periksa bertanya")
     dasar: tuple[str, ...] = key(TupleOf(Named("dasar_pemeriksaan"), 1), "id dalam `dasar_pemeriksaan`", ())
+    is_for_shipped_sops: bool = key(Flag(), "ya: tidak untuk prosedur kantor sendiri", False, name="hanya_sop_bawaan")
     own: Finding = inline(Finding, bila="")
     several: tuple[Finding, ...] = key(TupleOf(Made(Finding), 2), "dua kalimat atau lebih", (), name="temuan")
 

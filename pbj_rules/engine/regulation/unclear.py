@@ -1,10 +1,11 @@
-"""Finds the unclear expressions of a regulation's rules, of which results and `pbj check` warn."""
+"""Finds the unclear expressions of a regulation's rules. They load, and a case that needs one is refused."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import Any, Final, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
 
+from pbj_rules.engine.case.notices import UNCLEAR
 from pbj_rules.engine.language.doubts import find_doubt
 from pbj_rules.engine.language.tree import Type, declare_type
 from pbj_rules.engine.regulation.tables import Row
@@ -12,15 +13,13 @@ from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.declarations import Position
 
-__all__ = ["UNCLEAR", "describe_unclear", "find_unclear", "name_condition", "name_fact", "name_result"]
-
-UNCLEAR: Final = "hitungan-tidak-jelas"
+__all__ = ["describe_unclear", "find_unclear", "name_condition", "name_fact", "name_result"]
 
 
 class _Written(NamedTuple):
     """An expression, with the name and the position by which its author finds it.
 
-    ``title``: what a warning calls it, if not by its name. Branches that share a doubt then share one warning.
+    ``title``: what a problem calls it, if not by its name. Branches that share a doubt then share one message.
     """
 
     name: str
@@ -42,11 +41,11 @@ def name_result(rule: str, result: str) -> str:
     return f"hasil `{result}` dari `{rule}`"
 
 
-def find_unclear(facts: Iterable[Fact], rows: Iterable[Row]) -> dict[str, Problem]:
+def find_unclear(facts: Iterable[Fact], rows: Iterable[Row], rates: Mapping[str, Any]) -> dict[str, Problem]:
     """Return a problem for each unclear expression, by the name that one of the functions above gives it."""
     found = {}
     for written in (*_list_derivations(facts), *_list_row_expressions(rows)):
-        doubt = find_doubt(written.tree, written.declared) if written.tree is not None else ""
+        doubt = find_doubt(written.tree, written.declared, rates) if written.tree is not None else ""
         if doubt:
             found[written.name] = describe_unclear(written.title or written.name, doubt, written.position)
     return found

@@ -57,7 +57,11 @@ def _list_row_decisions(profile: Profile, paper: str) -> list[str]:
     rows = templates.rules.rows() if templates.rules else ()
     unconditional = (row for row in rows if any(made.id == paper and made.jika is None for made in row.dokumen))
     premises = templates.fields.papers[paper].premises
-    decisions = [decision for row in unconditional for decision in row.keputusan if decision.id not in premises]
+    decisions = []
+    for decision in (decision for row in unconditional for decision in row.keputusan):
+        outcomes = {branch.nilai for branch in decision.cabang}
+        if len(outcomes) > 1 and decision.id not in premises:
+            decisions.append(decision)
     reads = _match_template(profile, Production(None, paper, "", 1, {}, (), (), Conclusions())) if decisions else None
     return [decision.id for decision in decisions if reads and not reads(f"keputusan.{decision.id}")]
 

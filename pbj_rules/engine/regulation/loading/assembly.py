@@ -11,6 +11,7 @@ from attrs import asdict
 
 from pbj_rules.engine.regulation.loading.contents import Contents
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
+from pbj_rules.engine.regulation.loading.units import list_refused_units
 from pbj_rules.engine.regulation.model import Bypass, Head, Regulation
 from pbj_rules.inputs import Node
 from pbj_rules.runtime.lazy_mapping import LazyMapping
@@ -48,6 +49,7 @@ def build_regulation(head: Head, rules: RuleFiles, contents: Contents, *, is_sou
         perubahan=tuple(rules.settings.acts),
         bypasses=_find_bypasses(rules) if is_sound else (),
         daerah=rules.district,
+        refused_units=tuple(list_refused_units(contents.entries["parameter"], rules.enacted_parameters)),
         **(contents.entries | lazy_entries),
     )
 

@@ -15,6 +15,7 @@ from pbj_rules.engine.regulation.known import Known
 from pbj_rules.engine.regulation.loading.names import read_part
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
 from pbj_rules.engine.regulation.loading.sources import read_value
+from pbj_rules.engine.regulation.loading.units import mark_dated_units
 from pbj_rules.engine.regulation.referrals import Referral
 from pbj_rules.engine.regulation.tables import Row, Sop
 from pbj_rules.engine.regulation.vocabulary import Fact, Parameter
@@ -51,6 +52,7 @@ def read_contents(parts: Files, rules: RuleFiles, known: Known, problems: list[P
     entries["fakta"] |= _declare_stand_ins(sops)
     entries["parameter"] = _add_reading_rows(entries["parameter"], readers)
     entries["parameter"] = _tighten_parameters(entries["parameter"], entries["tenggat"].values())
+    entries["parameter"] = mark_dated_units(entries["parameter"], rules.undated_parameters)
 
     layers = rules.sources.layers
     for point in layers.standing.values() if layers else ():

@@ -37,6 +37,8 @@ class RuleFiles:
         written: The files of amendments and offices, as written.
         district: The head of an overlay that is a district's own regulation.
         paths: The ways between rows, if an amendment or an office changes tables.
+        enacted_parameters: Their file before an office's changes, if it has any.
+        undated_parameters: That file before the office's dated changes.
     """
 
     sources: Sources
@@ -48,6 +50,8 @@ class RuleFiles:
     written: tuple[Node, ...] = ()
     district: Head | None = None
     paths: AmendedPaths | None = None
+    enacted_parameters: Node | None = None
+    undated_parameters: Node | None = None
 
 
 class _OfficeRules(NamedTuple):
@@ -80,7 +84,9 @@ def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
     taken_out = _lay_national_law(overlay, base)
     national_tables = tuple(overlay.tables.value)  # before anything else changes them
     amendments = _lay_amendments(overlay, base)
+    enacted = overlay.parts.get("parameter") if base.sources.over else None
     office = _lay_office_folders(overlay, base)
+    undated = overlay.parts.get("parameter") if base.settings.starts else None
 
     folders = [*amendments, *office.folders]
     amending_tables = tuple(table for folder in folders for table in folder.tables)
@@ -98,6 +104,8 @@ def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
         written=_list_nodes(folders),
         district=office.district,
         paths=paths,
+        enacted_parameters=enacted,
+        undated_parameters=undated,
     )
 
 
