@@ -104,7 +104,7 @@ def _find_inputs(program: Program) -> _Inputs | None:
     """None if a rule calculates or hands on an amount, or compares one with what is only known during the walk."""
     rules = [rule for stage in program.rules_at.values() for rule in stage]
     results = [result for rule in rules if rule.branch for _, result, _ in rule.branch.list_results()]
-    if any(rule.fact and rule.fact.calculation for rule in rules):
+    if any(rule.lists or (rule.fact and rule.fact.calculation) for rule in rules):
         return None
     if any(result.kind is not Kind.DAY or not result.is_certain for result in results):
         return None

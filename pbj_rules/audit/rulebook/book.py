@@ -11,7 +11,7 @@ from attrs import frozen
 from pbj_rules.documents.charts.printed import PrintedRow, PrintedTable
 from pbj_rules.documents.checks.telling import ToldCheck
 from pbj_rules.engine.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
-from pbj_rules.engine.explanation.facts import describe_calculation, possible_answers
+from pbj_rules.engine.explanation.facts import describe_calculation, describe_cells, possible_answers
 from pbj_rules.engine.explanation.paragraphs import (
     Look,
     Paragraph,
@@ -29,7 +29,7 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
-from pbj_rules.engine.regulation.vocabulary import Anomaly, Parameter
+from pbj_rules.engine.regulation.vocabulary import Anomaly, Collection, Parameter
 from pbj_rules.engine.result import Bunyi
 from pbj_rules.runtime.resources import LAYER_NAME
 
@@ -293,6 +293,19 @@ def _facts(regulation: Regulation, teller: RuleTeller) -> Iterator[Block]:
             asked.append(plain("Hanya ditanyakan bila `hasil` ini tidak dapat dihitung.", Style.NOTE))
         rows.append(TableRow((name, tuple(asked), _places(regulation, fact.baris)), anchor_of("fakta", fact.id)))
     yield Table(("Fakta", "Pertanyaan", "Baris"), (27, 50, 23), tuple(rows))
+    for listed in regulation.rule_lists.values():
+        yield from _rule_list(listed, teller)
+
+
+def _rule_list(listed: Collection, teller: RuleTeller) -> Iterator[Block]:
+    assert listed.made is not None
+    yield plain(f"{listed.judul} ({listed.id}) memuat setiap baris berikut yang syaratnya terpenuhi.")
+    rows = []
+    for written, row in zip(listed.rows, listed.made.rows, strict=True):
+        condition = "selalu" if written.jika is None else teller.said(written.jika)
+        cells = (describe_cells(listed, row, teller.settings), condition, written.citation.kutipan)
+        rows.append(TableRow(tuple((plain(words),) for words in cells)))
+    yield Table(("Isi", "Syarat", "Kutipan"), (35, 35, 30), tuple(rows))
 
 
 def _checks(checks: Sequence[ToldCheck]) -> Iterator[Block]:

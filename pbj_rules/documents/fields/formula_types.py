@@ -158,6 +158,7 @@ class _FormulaParser:
     @cached_property
     def _rule_heads(self) -> set[str]:
         heads = {"parameter", "menurut_aturan", "fakta", "hasil", "keputusan", *self.fields.case_parts}
+        heads |= {name.partition(".")[0] for name in self.fields.rule_lists}
         return heads | {package_name(entry.name) for entry in self.fields.case_parts.get("paket", ())}
 
     @cached_property

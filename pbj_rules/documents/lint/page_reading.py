@@ -17,7 +17,12 @@ from pbj_rules.documents.templates.blocks import MAX_CALLS, BlockError, Call, ca
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.sayings import said
 from pbj_rules.documents.templates.jinja.templating import Cut, cuts_of, parsed, patched
-from pbj_rules.documents.templates.literals import describe_dotted_number, list_dotted_numbers, mark_dotted
+from pbj_rules.documents.templates.literals import (
+    describe_decimal_commas,
+    describe_dotted_number,
+    list_dotted_numbers,
+    mark_dotted,
+)
 from pbj_rules.documents.templates.mending import mend_tags
 from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, own_text, signs_on
 from pbj_rules.errors import Problem
@@ -81,6 +86,8 @@ def read_page(
         for number in list_dotted_numbers(own_text(paragraph)):
             problem = problem_at(signs.places[_sign_of(paragraph)], *describe_dotted_number(number))
             page.problems.append(mark_dotted(problem))
+        for message, remedy in describe_decimal_commas(own_text(paragraph)):
+            page.problems.append(problem_at(signs.places[_sign_of(paragraph)], message, remedy))
         try:
             call = call_of(paragraph)
         except BlockError:  # noted above

@@ -1,22 +1,37 @@
-"""Finds the numbers in a template's tags that an Indonesian reads as thousands, and Jinja as a fraction."""
+"""Finds the numbers in a template's tags that Jinja reads otherwise than an Indonesian does."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.errors import Problem
 
-__all__ = ["describe_dotted_number", "list_dotted_numbers", "list_stopping", "mark_dotted"]
+__all__ = ["describe_decimal_commas", "describe_dotted_number", "list_dotted_numbers", "list_stopping", "mark_dotted"]
 
 _CODE: Final = "angka-bertitik"
 # Broken templates are read too. A search stops at the next opening, or many of them would take the square of the time.
 _TAG: Final = re.compile(r"\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}", re.DOTALL)
 _QUOTED: Final = re.compile(r"""["“”][^"“”]*["“”]|['\u2018\u2019][^'\u2018\u2019]*['\u2018\u2019]""")
 _DOTTED: Final = re.compile(r"(?<![\w.])[1-9][0-9]{0,2}(?:\.[0-9]{3})+(?![\w.])")
+_CONDITION: Final = re.compile(r"\{%(?:p|tr|tc|r)?[-+]?\s*(?:el)?if\b")
+_BRACKETED: Final = re.compile(r"(?:(?<=\w)|(?<=\bin\s))\([^()]*\)|\[[^\[\]]*\]")  # there a comma separates
+_COMMA: Final = re.compile(r"(?<![\w.])[0-9]+,[0-9]+")
+_COMPARED: Final = re.compile(rf"[<>=]\s*-?({_COMMA.pattern})|({_COMMA.pattern})\s*(?:[<>]|[=!]=)")
+
+
+def describe_decimal_commas(text: str) -> Iterator[tuple[str, str]]:
+    """Yield the fault and the remedy of each number such as ``2,6`` in a condition. Jinja reads two numbers there."""
+    for tag in _TAG.findall(text):
+        code = _QUOTED.sub("", tag) if _COMMA.search(tag) else ""
+        while _BRACKETED.search(code):
+            code = _BRACKETED.sub("", code)
+        compared = [first or second for first, second in _COMPARED.findall(code)] if " if " in code else []
+        for number in _COMMA.findall(code) if _CONDITION.match(code) else compared:
+            yield f"koma dalam `{number}` dibaca sebagai pemisah dua bilangan", f"tulis `{number.replace(',', '.')}`"
 
 
 def list_dotted_numbers(text: str) -> list[str]:

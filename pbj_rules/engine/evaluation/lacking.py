@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
-from pbj_rules.engine.evaluation.conventions import Conventions, compile_calculation
+from pbj_rules.engine.evaluation.conventions import compile_calculation
+from pbj_rules.engine.evaluation.program import Program
 from pbj_rules.engine.language.python import Collections, Values
 from pbj_rules.engine.language.tree import Symbol, symbols_of
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
-from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 
 if TYPE_CHECKING:
@@ -21,17 +21,21 @@ __all__ = ["Lacking", "explain_calculation"]
 class Lacking:
     """What a step lacks, given its ``values`` and ``lists``. ``derived``: its facts, each after those that it reads."""
 
-    def __init__(self, regulation: Regulation, derived: Sequence[Fact], values: Values, lists: Collections) -> None:
-        self._regulation = regulation
+    def __init__(self, program: Program, derived: Sequence[Fact], values: Values, lists: Collections) -> None:
+        self._regulation = program.regulation
+        self._conventions = program.conventions
         self._values = values
         self._lists = lists
         # A derived fact is asked for by its inputs, or by itself where these do not give it.
         self._instead: dict[str, list[Symbol]] = {}
         for fact in derived:
+            inputs: Iterable[Symbol] = fact.needed_to_derive
+            if fact.settling is not None:
+                inputs = compile_calculation(fact.settling, program.conventions).list_open(values, lists)
             if fact.calculation is not None:
-                self._instead[fact.id] = self.list_unknown(fact.needed_to_derive) or [fact.symbol]
+                self._instead[fact.id] = self.list_unknown(inputs) or [fact.symbol]
             elif fact.turunan is None and all(lookup.collection in lists for lookup in fact.lookups):
-                self._instead[fact.id] = self.list_unknown(fact.needed_to_derive)
+                self._instead[fact.id] = self.list_unknown(inputs)
 
     def list_unknown(self, symbols: Iterable[Symbol]) -> list[Symbol]:
         """Return the facts that must be answered before these names have values."""
@@ -71,13 +75,13 @@ class Lacking:
                 return unknown
         return []
 
-    def explain(self, symbols: Iterable[Symbol], conventions: Conventions) -> dict[str, str]:
+    def explain(self, symbols: Iterable[Symbol]) -> dict[str, str]:
         """Return why each calculated fact among some unknown ones has no value."""
         reasons = {}
         for symbol in symbols:
             fact = self._regulation.fakta[symbol.name]
             if fact.calculation is not None:
-                calculator = compile_calculation(fact.calculation, conventions)
+                calculator = compile_calculation(fact.calculation, self._conventions)
                 reasons[fact.id] = explain_calculation(fact.judul, fact.id, calculator, self._values, self._lists)
         return reasons
 

@@ -77,14 +77,13 @@ class Memory:
         """Return a derived fact by the latest answers, outside any walk. It may rest on no decision or look-up."""
         values = {**self.constants, **{fact: answers[-1] for fact, answers in self.answers.items() if answers}}
         for fact in list_derived((regulation.fakta[name].symbol,), regulation.fakta):
-            if not all(symbol.name in values or not symbol.wajib for symbol in fact.needed_to_derive):
-                continue
-            if fact.calculation is not None:
-                calculate = compile_calculation(fact.calculation, conventions)
+            has_inputs = all(symbol.name in values or not symbol.wajib for symbol in fact.needed_to_derive)
+            if has_inputs and fact.condition is not None:
+                values[fact.id] = compile_condition(fact.condition)(values, {})
+            elif calculation := fact.calculation if has_inputs else fact.settling:
+                calculate = compile_calculation(calculation, conventions)
                 if (value := calculate(values, self.add_lists(fact.lists, conventions))) is not None:
                     values[fact.id] = value
-            elif fact.condition is not None:
-                values[fact.id] = compile_condition(fact.condition)(values, {})
         return values.get(name)
 
     def derived(self, regulation: Regulation) -> dict[str, bool]:

@@ -1,28 +1,35 @@
-"""Which derived facts a row works out because an office's papers print them."""
+"""Which facts and lists a row works out or asks for because an office's papers print them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
-from pbj_rules.engine.language.tree import Source, Symbol
+from pbj_rules.engine.language.tree import Kind, Source, Symbol
 from pbj_rules.engine.regulation.decisions import Decision
-from pbj_rules.engine.regulation.derivations import list_counted_from_day
+from pbj_rules.engine.regulation.derivations import list_counted_from_day, list_derived
 from pbj_rules.engine.regulation.flow import is_always_before
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 
-__all__ = ["Printed", "PrintedFacts", "list_printed", "list_printed_off_row"]
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.statements import Calculation
 
-# By paper: the facts that its template reads, each with whether it does so whatever its conditions say.
+__all__ = ["Printed", "PrintedFacts", "flatten_rows", "list_printed", "list_printed_off_row"]
+
+# By paper: the facts and lists of rules that its template reads, each with whether it always does.
 PrintedFacts: TypeAlias = "Mapping[str, Mapping[str, bool]]"
 
 
 class Printed(NamedTuple):
-    """The row waits for the inputs of the ``required`` facts. It works out the ``optional`` ones if it can."""
+    """The row waits for the inputs of the ``required`` facts. It works out the ``optional`` ones if it can.
+
+    ``lists``: those of rules, each with whether the row waits for it.
+    """
 
     required: tuple[Symbol, ...] = ()
     optional: tuple[Symbol, ...] = ()
+    lists: tuple[tuple[Calculation, bool], ...] = ()
 
 
 def list_printed(regulation: Regulation, row: Row, facts: Mapping[str, bool]) -> Printed:
@@ -32,32 +39,54 @@ def list_printed(regulation: Regulation, row: Row, facts: Mapping[str, bool]) ->
     earlier = _list_earlier_decisions(regulation, row)
     settled = _list_settled(regulation, earlier)
     decided = {f"keputusan.{decision.id}" for decision in earlier}
-    required, optional = [], []
+
+    def is_due(symbols: Iterable[Symbol]) -> bool:
+        inputs = regulation.with_inputs(symbols)
+        return all(symbol.name in decided for symbol in inputs if symbol.source is Source.DECISION)
+
+    required: list[Symbol] = []
+    optional: list[Symbol] = []
+    lists = []
     for name, is_always_printed in facts.items():
+        if name in regulation.koleksi and (made := regulation.koleksi[name].made) is not None:
+            from pbj_rules.engine.language.statements import Calculation  # most rules calculate nothing
+
+            rows = Calculation(made, Kind.TEXT)
+            lists.append((rows, is_due(rows.inputs)))
+            optional += rows.inputs
         fact = regulation.fakta.get(name)
-        if fact is None or not fact.is_derived or fact.lookups or name in settled:
+        if fact is None or (fact.baris and not fact.is_derived) or fact.lookups or name in settled:
             continue
-        inputs = regulation.with_inputs([fact.symbol])
-        is_due = all(symbol.name in decided for symbol in inputs if symbol.source is Source.DECISION)
         # What a rule reads, and a paper prints only sometimes, usually belongs to one branch.
-        if is_due and (is_always_printed or not fact.baris):
+        if fact.wajib and is_due([fact.symbol]) and (is_always_printed or not fact.baris):
             required.append(fact.symbol)
         else:
             optional.append(fact.symbol)
-    return Printed(tuple(required), tuple(optional))
+    return Printed(tuple(required), tuple(optional), tuple(lists))
 
 
-def list_printed_off_row(regulation: Regulation, row: Row, printed: PrintedFacts) -> tuple[Symbol, ...]:
+def list_printed_off_row(regulation: Regulation, row: Row, printed: PrintedFacts) -> Printed:
     """Return what a last row works out for the papers that no row makes. It never waits for those."""
     if not printed or not (row.ends or (row.lanjut is None and not row.keputusan)):
-        return ()
+        return Printed()
     of_rows = {paper.id for other in regulation.rows() for paper in other.dokumen}
     symbols: list[Symbol] = []
+    lists: list[tuple[Calculation, bool]] = []
     for paper, facts in printed.items():
         if paper not in of_rows:
-            required, optional = list_printed(regulation, row, facts)
-            symbols += required + optional
-    return tuple(dict.fromkeys(symbols))
+            found = list_printed(regulation, row, facts)
+            symbols += found.required + found.optional
+            lists += ((rows, False) for rows, _ in found.lists)
+    return Printed((), tuple(dict.fromkeys(symbols)), tuple(dict.fromkeys(lists)))
+
+
+def flatten_rows(name: str, rows: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return a list as premises, which are single values: its length, and each cell as in `daftar[1].kolom`."""
+    premises: dict[str, Any] = {name: 0}
+    for number, row in enumerate(rows, 1):
+        premises[name] = number
+        premises |= {f"{name}[{number}].{column}": value for column, value in row.items() if column != "ke"}
+    return premises
 
 
 def _list_earlier_decisions(regulation: Regulation, row: Row) -> list[Decision]:
@@ -78,4 +107,6 @@ def _list_settled(regulation: Regulation, earlier: Iterable[Decision]) -> set[st
         for decision in row.keputusan:
             if decision.hari is not None:
                 symbols += [fact.symbol for fact in list_counted_from_day(decision.fakta, regulation.fakta)]
-    return {symbol.name for symbol in symbols}
+    settling = [fact for fact in list_derived(symbols, regulation.fakta) if fact.settling is not None]
+    skippable = regulation.with_inputs(symbol for fact in settling for symbol in fact.needed_to_derive)
+    return {symbol.name for symbol in symbols if symbol not in skippable}

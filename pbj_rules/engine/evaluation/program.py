@@ -20,6 +20,7 @@ import enum
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import dropwhile
+from typing import TYPE_CHECKING
 
 from attrs import evolve, field
 
@@ -35,6 +36,9 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import cached_property, frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.statements import Calculation
 
 __all__ = [
     "FINISHED",
@@ -96,7 +100,7 @@ class Rule:
     once that holds. ``reads``: those that it lists if they are known. ``target``: the stage that the
     token moves to (None: it stays, or goes where the branch that fired said). ``caller``: for RETURN and
     ABORT, the call that ended; for CALL, the call that begins. ``asks``: for the rule that takes the token past a
-    decision or a gate, the facts that this read, with their inputs.
+    decision or a gate, the facts that this read, with their inputs. ``lists``: as in `Printed`.
     """
 
     id: str
@@ -116,6 +120,7 @@ class Rule:
     asks: tuple[Symbol, ...] = ()
     uses: tuple[Symbol, ...] = ()
     reads: tuple[Symbol, ...] = ()
+    lists: tuple[tuple[Calculation, bool], ...] = ()
 
     @property
     def names(self) -> tuple[Symbol, ...]:
@@ -276,16 +281,18 @@ def _row_rules(regulation: Regulation, sop: Sop, row: Row, printed: PrintedFacts
     else:
         done = arrived
     for paper in row.dokumen:
-        uses, reads = list_printed(regulation, row, printed.get(paper.id, {}))
+        uses, reads, lists = list_printed(regulation, row, printed.get(paper.id, {}))
         name = f"{row.id}:dokumen:{paper.id}"
-        yield Rule(name, RuleKind.DOCUMENT, done, row, paper.jika, document=paper, uses=uses, reads=reads)
-    reads = list_printed_off_row(regulation, row, printed)
+        yield Rule(name, RuleKind.DOCUMENT, done, row, paper.jika, document=paper, uses=uses, reads=reads, lists=lists)
+    _, reads, lists = list_printed_off_row(regulation, row, printed)
     if row.keputusan or row.lanjut is not None:
         target = None if row.keputusan or row.lanjut is None else Stage("di", row.lanjut.baris)
-        yield Rule(f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=target, status=row.status, reads=reads)
+        yield Rule(
+            f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=target, status=row.status, reads=reads, lists=lists
+        )
     else:
         end = Stage("akhir", sop.id)
-        yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=end, status=row.status, reads=reads)
+        yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=end, status=row.status, reads=reads, lists=lists)
 
 
 def _decision_rules(row: Row, decision: Decision, at: Stage, following: Stage) -> Iterator[Rule]:
@@ -295,7 +302,8 @@ def _decision_rules(row: Row, decision: Decision, at: Stage, following: Stage) -
         if fact.wajib and fact.name not in decision.tanya_bila_perlu:
             listed.append(fact)
     for branch in decision.cabang:
-        in_results = [symbol for tree in branch.hasil.values() for symbol in _list_single_values(tree)]
+        whole = [result.tree for _, result, _ in branch.list_results() if not result.may_settle]
+        in_results = [symbol for tree in whole for symbol in _list_single_values(tree)]
         uses = [symbol for symbol in in_results if symbol.source in CASE_FACTS]
         settings = [symbol for symbol in in_results if symbol.source not in CASE_FACTS]
         yield Rule(

@@ -14,7 +14,7 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.statements import Calculation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.derivations import list_derived
-from pbj_rules.engine.regulation.unclear import name_condition, name_fact, name_result
+from pbj_rules.engine.regulation.unclear import name_condition, name_fact, name_list, name_result
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
 
@@ -51,6 +51,13 @@ class StepWarnings:
                 yield from self._list_unclear(name_condition(f"{rule.row.id}:{rule.document.id}"))
             elif rule.call is not None and rule.condition is not None:
                 yield from self._list_unclear(name_condition(f"{rule.row.id}:{rule.call.sop}"))
+
+    def list_for_papers(self, firings: Iterable[Firing]) -> Iterator[str]:
+        """Yield the warnings about the lists that the step made for papers."""
+        for firing in firings:
+            for name in (name for rows, _ in firing.rule.lists for name in rows.rule_lists):
+                if name in firing.premises:
+                    yield from self._list_unclear(name_list(name))
 
     def list_for_decision(self, firing: Firing, needed: Collection[Fact]) -> Iterator[str]:
         """Yield the warnings about the results of a branch, and about a decision on a number below zero."""
@@ -104,12 +111,12 @@ class StepWarnings:
                 )
                 return
         unanswered = {name: value for name, value in self.values.items() if name != fact.id}
-        lacking = Lacking(regulation, list_derived([fact.symbol], regulation.fakta), unanswered, self.lists)
+        lacking = Lacking(self.program, list_derived([fact.symbol], regulation.fakta), unanswered, self.lists)
         causes = [regulation.fakta[symbol.name] for symbol in lacking.list_unknown([fact.symbol])]
         for cause in (fact, *causes):
             if cause.calculation is None or not all(name in self.lists for name in cause.lists):
                 return
-        reasons = lacking.explain([cause.symbol for cause in causes], self.program.conventions)
+        reasons = lacking.explain([cause.symbol for cause in causes])
         yield f"jawaban `{fact.id}` dipakai sebagai ganti hitungannya. {'. '.join(reasons.values())}"
 
     def _doubt_answered_result(self, name: str, answer: str, title: str, calculation: Calculation) -> Iterator[str]:

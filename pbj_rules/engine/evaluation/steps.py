@@ -15,6 +15,7 @@ from pbj_rules.engine.evaluation.conventions import compile_calculation
 from pbj_rules.engine.evaluation.lacking import Lacking, explain_calculation
 from pbj_rules.engine.evaluation.negatives import is_negative
 from pbj_rules.engine.evaluation.premises import add_inputs, compile_reasons, has_one_way
+from pbj_rules.engine.evaluation.printed_facts import flatten_rows
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
 from pbj_rules.engine.language.python import Collections, Values, compile_condition
@@ -124,10 +125,11 @@ class Step:
         self._names = self.asked + self.constants + self.decisions
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
         calculations = [fact.calculation for fact in self._derived if fact.calculation is not None]
-        self._calculates = bool(calculations)
+        self._calculates = bool(calculations) or any(fact.settling is not None for fact in self._derived)
         self._uses = any(rule.uses for rule in self._rules)
         self._may_warn = program.regulation.calculates or bool(program.regulation.unclear)
         calculations += [calculation for _, calculation, _ in results]
+        calculations += [rows for rule in self._rules for rows, _ in rule.lists]
         self.lists = tuple(dict.fromkeys(name for calculation in calculations for name in calculation.lists))
         answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
         self.counted = answers if any(one.name in program.shared for one in answers) else ()
@@ -168,8 +170,14 @@ class Step:
             if candidate.results:
                 results, stand_ins = _compute_results(candidate, values, collections)
                 if None in results.values():
-                    return _wait_for_results(derivations, candidate, results, values, collections)
+                    return self._wait_for_results(derivations, candidate, results, values, collections)
                 premises |= stand_ins
+            for listed, is_awaited in candidate.rule.lists:
+                make_rows = compile_calculation(listed, self._program.conventions)
+                if (rows := make_rows(values, collections)) is not None:
+                    premises |= flatten_rows(next(iter(listed.rule_lists)), rows)
+                elif is_awaited and (waiting := self._wait_for_inputs(derivations, [make_rows], values, collections)):
+                    return waiting
             leg += (Firing(candidate.rule, visit, premises, results),)
         if self._may_warn:
             derivations, leg = self._review(derivations, leg, plan, values, collections)
@@ -208,9 +216,8 @@ class Step:
     def _find_untaken_negative(self, values: Values, derived: Values, collections: Collections) -> str:
         """Return the first negative fact that the conditions rest on, if the decision lacks nothing else."""
         regulation = self._program.regulation
-        if self.decision is None or Lacking(regulation, self._derived, values, collections).list_undecided(
-            self.decision
-        ):
+        lacking = Lacking(self._program, self._derived, values, collections)
+        if self.decision is None or lacking.list_undecided(self.decision):
             return ""
         compared = [symbol for branch in self.decision.cabang for symbol in symbols_of(branch.jika)]
         for fact in list_derived(compared, regulation.fakta):
@@ -224,13 +231,36 @@ class Step:
         """Return the outcome of a stage at which no branch holds yet, or whose ``firing`` rules lack what they use."""
         if self.decision is None:
             return Outcome(derivations)
-        lacking = Lacking(self._program.regulation, self._derived, values, collections)
+        lacking = Lacking(self._program, self._derived, values, collections)
         if firing:
             unknown = lacking.list_unknown(symbol for candidate in firing for symbol in candidate.rule.uses)
         else:
             unknown = lacking.list_undecided(self.decision)
         missing = lacking.list_asked(unknown)
-        return Outcome(derivations, missing, reasons=lacking.explain(missing, self._program.conventions))
+        return Outcome(derivations, missing, reasons=lacking.explain(missing))
+
+    def _wait_for_inputs(
+        self, leg: Leg, calculators: Iterable[Calculator], values: Values, lists: Collections
+    ) -> Outcome | None:
+        """Return the outcome that asks for what some calculations still depend on; None if no answer would help."""
+        lacking = Lacking(self._program, self._derived, values, lists)
+        inputs = [symbol for calculator in calculators for symbol in calculator.list_open(values, lists)]
+        missing = lacking.list_asked(lacking.list_unknown(inputs))
+        return Outcome(leg, missing, reasons=lacking.explain(missing)) if missing else None
+
+    def _wait_for_results(
+        self, leg: Leg, candidate: _Candidate, results: Values, values: Values, lists: Collections
+    ) -> Outcome:
+        """Return the outcome of a branch that holds, but some of whose `hasil` cannot be calculated."""
+        unknown = [calculator for name, calculator, _ in candidate.results if results[name] is None]
+        if waiting := self._wait_for_inputs(leg, unknown, values, lists):
+            return waiting
+        missing, reasons = [], {}
+        for name, calculator, stand_in in candidate.results:
+            if stand_in is not None and results[name] is None:
+                missing.append(stand_in)
+                reasons[stand_in.name] = explain_calculation(stand_in.title, name, calculator, values, lists)
+        return Outcome(leg, tuple(missing), reasons=reasons)
 
     def _review(
         self, derivations: Leg, leg: Leg, plan: _Plan, values: Values, collections: Collections
@@ -246,8 +276,8 @@ class Step:
         needed = list_derived(_list_needed(plan, leg), facts)
         premises = dict(last.premises)
         for paper in papers:
-            if paper.rule.uses or paper.rule.reads:
-                premises |= {name: value for name, value in paper.premises.items() if name in facts}
+            if paper.rule.uses or paper.rule.reads or paper.rule.lists:
+                premises |= {name: value for name, value in paper.premises.items() if name in facts or "." in name}
         for fact in self._derived:
             if fact not in needed and is_negative(premises.get(fact.id)):  # it belongs to a branch that does not hold
                 del premises[fact.id]
@@ -260,6 +290,7 @@ class Step:
         warnings = (
             *warner.list_for_facts(needed),
             *warner.list_for_conditions(_list_tested(plan, last.rule)),
+            *warner.list_for_papers(leg),
             *warner.list_for_decision(last, needed),
         )
         return tuple(kept), (*papers, evolve(last, premises=premises, warnings=warnings))
@@ -269,17 +300,20 @@ class Step:
         self._plan({*self._names}, self.collections + self.lists)
 
     def _plan(self, known: set[str], collections: Collection[str], unknown: Collection[str] = ()) -> _Plan:
-        """A fact is derived once all its inputs are known; until then an answer to it may stand in.
+        """A fact is derived once its inputs settle it; until then an answer to it may stand in.
 
-        ``unknown``: the facts whose calculation has all its inputs, and no value.
+        ``unknown``: the facts that were tried, and have no value.
         """
         derived = []
+        derivations: list[tuple[str, Condition | Calculator]] = []
         inputs: dict[str, set[str]] = {}
         for fact in self._derived:
             has_lists = all(name in collections for name in fact.lists)
             has_inputs = all(symbol.name in known or not symbol.wajib for symbol in fact.needed_to_derive)
-            if has_lists and has_inputs and fact.id not in unknown:
+            way = (fact.condition or fact.calculation) if has_lists and has_inputs else fact.settling
+            if way is not None and fact.id not in unknown:
                 known.add(fact.id)
+                derivations.append((fact.id, way if way is fact.condition else self._get_calculator(way)))
                 rules = {rule.condition is fact.condition: rule for rule in self._rules if rule.fact is fact}
                 derived.append((fact, rules))
                 if fact.turunan is None:  # a look-up tells its premises in its own firing alone
@@ -291,13 +325,12 @@ class Step:
                 position = None if rule.condition is None else len(conditions)
                 candidates.append(_make_candidate(rule, position, inputs, self._program))
                 conditions += [] if rule.condition is None else [rule.condition]
-        derivations = tuple((fact.id, fact.condition or self._get_calculator(fact)) for fact, _ in derived)
-        match = self._compile_agenda(Agenda(derivations, tuple(conditions))) if derivations or conditions else None
+        agenda = Agenda(tuple(derivations), tuple(conditions))
+        match = self._compile_agenda(agenda) if derivations or conditions else None
         return _Plan(match, tuple(derived), tuple(candidates))
 
-    def _get_calculator(self, fact: Fact) -> Calculator:
-        assert fact.calculation is not None
-        return compile_calculation(fact.calculation, self._program.conventions)
+    def _get_calculator(self, calculation: Any) -> Calculator:
+        return compile_calculation(calculation, self._program.conventions)
 
 
 def _list_firing(plan: _Plan, holding: Collection[int], caller: str, status: str) -> list[_Candidate]:
@@ -351,17 +384,9 @@ def _list_needed(plan: _Plan, leg: Leg) -> list[Symbol]:
         needed += firing.rule.uses
         if firing.rule.branch is None:
             needed += firing.rule.reads
+        else:
+            needed += (symbol for tree in firing.rule.branch.hasil.values() for symbol in symbols_of(tree))
     return needed
-
-
-def _wait_for_results(leg: Leg, candidate: _Candidate, results: Values, values: Values, lists: Collections) -> Outcome:
-    """Return the outcome of a branch that holds, but some of whose `hasil` cannot be calculated."""
-    missing, reasons = [], {}
-    for name, calculator, stand_in in candidate.results:
-        if stand_in is not None and results[name] is None:
-            missing.append(stand_in)
-            reasons[stand_in.name] = explain_calculation(stand_in.title, name, calculator, values, lists)
-    return Outcome(leg, tuple(missing), reasons=reasons)
 
 
 def _ends_call(rule: Rule, caller: str, status: str) -> bool:
@@ -397,7 +422,7 @@ def _record_derivation(
 ) -> Firing:
     premises = {name: values[name] for name in sorted(one.name for one in fact.needed_to_derive) if name in values}
     if fact.calculation is not None:
-        premises |= {name: len(collections[name]) for name in fact.lists}
+        premises |= {name: len(collections[name]) for name in fact.lists if name in collections}
         return Firing(rules[True], visit, premises, {fact.id: values[fact.id]})
     matches = set()
     for lookup in fact.lookups:

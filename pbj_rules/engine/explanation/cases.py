@@ -9,18 +9,20 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.explanation.facts import describe_calculation
+from pbj_rules.engine.explanation.facts import describe_calculation, describe_cells
 from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.saying import say, say_reason, say_value
+from pbj_rules.engine.language.settling import settle
+from pbj_rules.engine.language.statements import Calculation
 from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
 from pbj_rules.engine.language.writing import negate
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.regulation.vocabulary import Anomaly
-from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Sumber
+from pbj_rules.engine.regulation.vocabulary import Anomaly, Fact
+from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Sumber, restore_day
 from pbj_rules.values.money import Money
 
 __all__ = ["CaseTeller", "basis_in_short", "reading_of", "readings_used"]
@@ -82,22 +84,36 @@ class CaseTeller:
         ``steps``: the trace, which alone tells whether a list was read or a value was typed in its place.
         """
         values = {**decision.fakta, **decision.parameter}
+        derived: set[str] = set()
         for step in steps:
             if step.jenis == "turunan" and step.baris == decision.baris and step.kesimpulan.items() <= values.items():
                 values = {**step.premis, **values}
-        return [
-            self.derivation(fact.id, values)
-            for fact in list_derived(self.named(decision).fakta, self.regulation.fakta)
-            if fact.turunan is None
-            and fact.id in values
-            and (fact.calculation is None or all(name in values for name in fact.lists))
-            and all(one.name in values or not one.wajib for one in fact.needed_to_derive)
-        ]
+                derived.update(step.kesimpulan)
+        lines: list[str] = []
+        for fact in list_derived(self.named(decision).fakta, self.regulation.fakta):
+            if fact.turunan is None and fact.id in values and (fact.id in derived or _has_inputs(fact, values)):
+                lines += self.list_rows(fact.calculation, values) if fact.calculation else ()
+                lines.append(self.derivation(fact.id, values))
+        return list(dict.fromkeys(lines))
+
+    def list_rows(self, calculation: Calculation, values: Mapping[str, Any]) -> Iterator[str]:
+        """Yield a line for each row that held in the lists of rules that a calculation reads."""
+        typed = {name: restore_day(value) for name, value in values.items()}
+        for name, made in calculation.rule_lists.items():
+            listed = self.regulation.koleksi[name]
+            for row in made.rows:
+                condition = row.condition.condition
+                if settle(condition, typed):
+                    reason = f"karena {_reason(condition, values)}" if symbols_of(condition) else "selalu"
+                    yield f"{listed.judul} memuat {describe_cells(listed, row, values)}: {reason}"
 
     def list_links(self, decision: Keputusan, steps: Iterable[Jejak]) -> list[str]:
         """Return the chain of a decision: the facts that were inferred for it, then what it calculates."""
         branch = next(branch for branch in self.named(decision).cabang if branch.aturan == decision.aturan)
-        return [*self.list_derivations(decision, steps), *_list_results(decision, branch)]
+        lines = self.list_derivations(decision, steps)
+        for _, calculation, _ in branch.list_results():
+            lines += self.list_rows(calculation, {**decision.fakta, **decision.parameter})
+        return list(dict.fromkeys((*lines, *_list_results(decision, branch))))
 
     def named(self, decision: Keputusan) -> Decision:
         """The decision as the rules have it."""
@@ -167,6 +183,12 @@ class CaseTeller:
             whose = f"menurut {parameter.citation.setelan.dasar_hukum}"
         source = whose if said == own else f"setelan lokal kasus ini; {whose} {own}"
         return f"{self.title(name)} = {said} ({source})"
+
+
+def _has_inputs(fact: Fact, values: Mapping[str, Any]) -> bool:
+    if fact.calculation is not None and not all(name in values for name in fact.lists):
+        return False
+    return all(symbol.name in values or not symbol.wajib for symbol in fact.needed_to_derive)
 
 
 def _list_results(decision: Keputusan, branch: Branch) -> Iterator[str]:

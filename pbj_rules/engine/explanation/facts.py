@@ -6,10 +6,11 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from pbj_rules.engine.language.check_saying import say_calculation
+from pbj_rules.engine.language.statements import RuleRow
 from pbj_rules.engine.language.tree import Kind
-from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.engine.regulation.vocabulary import Collection, Fact
 
-__all__ = ["describe_calculation", "possible_answers"]
+__all__ = ["describe_calculation", "describe_cells", "possible_answers"]
 
 _KINDS: Final = {
     Kind.COUNT: "bilangan bulat",
@@ -33,6 +34,13 @@ def describe_calculation(fact: Fact, values: Mapping[str, Any] | None = None) ->
     rounded = f", dibulatkan {_ROUNDINGS[calculation.rounding]}" if calculation.rounding else ""
     lead = "ya jika" if fact.tipe is Kind.FLAG else "yaitu"
     return f"{lead} {say_calculation(calculation.tree, values)}{rounded}"
+
+
+def describe_cells(listed: Collection, row: RuleRow, values: Mapping[str, Any] | None = None) -> str:
+    """Return what a row of a list of rules says, as in ``nama “Jaminan”, poin 3``."""
+    titles = {column.id: column.title for column in listed.columns}
+    said = [f"{titles[cell.column]} {say_calculation(cell.calculation.tree, values)}" for cell in row.cells]
+    return ", ".join(words for words in said if not words.endswith("“”"))
 
 
 def possible_answers(fact: Fact) -> str:

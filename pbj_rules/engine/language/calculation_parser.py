@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from typing import Final, cast
 
 from pbj_rules.engine.language.check_parser import CheckParser
-from pbj_rules.engine.language.lexer import Token, tokens_of
+from pbj_rules.engine.language.lexer import ConditionError, Token, tokens_of
 from pbj_rules.engine.language.parser import Vocabulary
-from pbj_rules.engine.language.statements import Elements, Expression, Statement, Subject
+from pbj_rules.engine.language.statements import Elements, Expression, Statement, Subject, Wording
 from pbj_rules.engine.language.tree import BARE, Kind, Symbol, Type, get_kind
 from pbj_rules.engine.language.units import NUMBERS, is_whole
 
-__all__ = ["describe_misfit", "parse_term"]
+__all__ = ["describe_misfit", "parse_term", "parse_wording"]
 
+_BRACED: Final = re.compile(r"\{([^{}]+)\}")
 _MOST_ELEMENTS: Final = 2  # at once: each further one multiplies the rows that are read
 
 
@@ -22,7 +24,30 @@ def parse_term(text: str, vocabulary: Vocabulary) -> Expression | Statement:
     return parser.try_readings(parser.read_value, parser.read_truth)
 
 
-def describe_misfit(tree: Expression | Statement, wanted: Kind, *, is_rounded: bool) -> tuple[str, str] | None:
+def parse_wording(text: str, vocabulary: Vocabulary) -> Wording:
+    """Return the tree of a text in which `{…}` stands for a value. Raises ConditionError."""
+    parts: list[str | Expression] = []
+    column = 1
+    for number, words in enumerate(_BRACED.split(text)):
+        if number % 2:
+            parts.append(_parse_braced(words, column, vocabulary))
+        elif "{" in words or "}" in words:
+            raise ConditionError("kurung kurawal tidak berpasangan", column, remedy="tulis nilai sebagai `{nama}`")
+        else:
+            parts.append(words)
+        column += len(words) + 1
+    return Wording(tuple(filter(None, parts)))
+
+
+def _parse_braced(words: str, column: int, vocabulary: Vocabulary) -> Expression:
+    try:
+        parser = _CalculationParser(tokens_of(words, of_check=True), vocabulary)
+        return parser.end(parser.term(None))
+    except ConditionError as error:
+        raise ConditionError(error.message, column + error.column - 1, error.expected, error.remedy) from None
+
+
+def describe_misfit(tree: object, wanted: Kind, *, is_rounded: bool) -> tuple[str, str] | None:
     """Return why a tree cannot give a value of some kind, and what to do; None if it can."""
     kind = get_kind(tree)
     if kind not in NUMBERS or wanted not in NUMBERS:

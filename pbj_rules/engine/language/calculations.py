@@ -2,27 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
-from decimal import MAX_PREC, Context, Decimal, localcontext
-from fractions import Fraction
+from decimal import localcontext
 from operator import itemgetter
 from typing import Any, ClassVar, Final
 
 from attrs import field
 
 from pbj_rules.engine.language.check_saying import say_calculation
-from pbj_rules.engine.language.computing import MAX_WORKING_DAYS, CompiledExpression, Compiler, WorkingDays
+from pbj_rules.engine.language.computing import (
+    EXACT,
+    MAX_WORKING_DAYS,
+    CompiledExpression,
+    Compiler,
+    WorkingDays,
+    hold_value,
+)
 from pbj_rules.engine.language.python import Collections, TermFunction, Values
-from pbj_rules.engine.language.rows import Bindings
+from pbj_rules.engine.language.rows import Bindings, Row
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.statements import (
     AddMonths,
     Calculation,
+    Count,
     DaysBetween,
     Divisor,
+    Elements,
     HasWords,
     Holiday,
+    RuleList,
+    Some,
+    Statement,
     Subtrahend,
     Total,
 )
@@ -30,13 +41,9 @@ from pbj_rules.engine.language.texts import contains_part, contains_word, list_s
 from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_kind, list_nodes
 from pbj_rules.inputs.shapes import FIRST_DAY
 from pbj_rules.runtime.records import frozen
-from pbj_rules.values.money import SEN
-from pbj_rules.values.numbers import ROUNDINGS, round_decimal
-from pbj_rules.values.quotients import round_for_show
 
 __all__ = ["Calculator", "compile_term"]
 
-_EXACT: Final = Context(MAX_PREC)  # Decimals are only added and multiplied; a quotient is a Fraction
 _MOST_NAMED: Final = 5
 
 
@@ -52,6 +59,54 @@ class _RuleCompiler(Compiler):
 
     def is_holiday(self, day: date) -> bool | None:
         return super().is_holiday(day) if self.knows_year(day.year) else None
+
+    def statement(self, tree: Statement) -> CompiledExpression:
+        compiled = super().statement(tree)
+        return self._require_lists(tree.elements, compiled) if isinstance(tree, Some) else compiled
+
+    def expression(self, tree: Any) -> CompiledExpression:
+        if isinstance(tree, RuleList):
+            return lambda names: self._make_rows(tree, names)
+        compiled = super().expression(tree)
+        return self._require_lists(tree.elements, compiled) if isinstance(tree, Total | Count) else compiled
+
+    def list_needed(self, tree: Any, names: Bindings) -> Iterator[Any]:
+        if isinstance(tree, RuleList):
+            for row in tree.rows:
+                yield row.condition
+                if self.compile_once(row.condition)(names):
+                    yield from (cell.calculation.tree for cell in row.cells)
+        elif isinstance(tree, Some | Total | Count) and not self._bind_lists(tree.elements, names):
+            yield from (made for element in tree.elements for made in element.made)
+        else:
+            yield from super().list_needed(tree, names)
+
+    def _require_lists(self, elements: Sequence[Elements], compute: CompiledExpression) -> CompiledExpression:
+        return lambda names: compute(names) if self._bind_lists(elements, names) else None
+
+    def _bind_lists(self, elements: Sequence[Elements], names: Bindings) -> bool:
+        """Add the lists of rules to ``names``. Return whether all the lists of some elements are known."""
+        for made in (made for element in elements for made in element.made):
+            if made.id not in names:
+                names[made.id] = self._make_rows(made, names)
+        return all(names[listed] is not None for element in elements for listed in element.of)
+
+    def _make_rows(self, made: RuleList, names: Bindings) -> tuple[Row, ...] | None:
+        """Return None while it is open whether a row belongs, or what one that belongs says."""
+        rows: list[Row] = []
+        for row in made.rows:
+            holds = self.compile_once(row.condition)(names)
+            if holds is False:
+                continue
+            cells = {}
+            for cell in row.cells:
+                value = self.compile_once(cell.calculation.tree)(names)
+                cells[cell.column] = hold_value(value, cell.calculation.kind)
+            if holds is None or None in cells.values():
+                return None
+            number = len(rows) + 1
+            rows.append(Row({**cells, "ke": number}, f"{made.id}[{number}]"))
+        return tuple(rows)
 
 
 @frozen
@@ -99,12 +154,18 @@ class Calculator:
 
     def __call__(self, values: Values, lists: Collections) -> Any:
         """Return the value; None if it is unknown, or more than its kind can hold."""
-        if not all(name in lists for name in self.calculation.lists):
-            return None
         value = self._run(self._compute, values, lists)
         if value is None or self._is_within_limits(value):
             return value
         return None
+
+    def list_open(self, values: Values, lists: Collections) -> list[Symbol]:
+        """Return the single values that it lacks, but for those that can no longer change its value."""
+        if not self.calculation.may_settle:
+            return [symbol for symbol in self.calculation.inputs if symbol.name not in values]
+        with localcontext(EXACT):
+            parts = list(self._compiler.list_unknown(self.calculation.tree, self._bind_names(values, lists)))
+        return [part for part in parts if isinstance(part, Symbol) and part.source is not Source.ELEMENT]
 
     def list_warnings(self, values: Values, lists: Collections) -> list[str]:
         """Return the doubts about a value: that it rests on a loose match of texts."""
@@ -125,7 +186,7 @@ class Calculator:
         names = self._bind_names(values, lists)
         cells: dict[str, None] = {}
         reasons: dict[str, None] = {}
-        with localcontext(_EXACT):
+        with localcontext(EXACT):
             for part in self._compiler.list_unknown(self.calculation.tree, names):
                 if isinstance(part, Symbol):
                     cells[_locate(part, names)] = None
@@ -135,22 +196,13 @@ class Calculator:
 
     def _run(self, compute: CompiledExpression, values: Values, lists: Collections) -> Any:
         """Return the value, rounded as its kind and its `pembulatan` say."""
-        with localcontext(_EXACT):
+        with localcontext(EXACT):
             value = compute(self._bind_names(values, lists))
-        kind = self.calculation.kind
-        if value is not None and kind is Kind.SHARE:
-            value = Fraction(value) * 100
-        if not isinstance(value, Decimal | Fraction):
-            return value
-        if self.calculation.rounding:
-            return ROUNDINGS[self.calculation.rounding](Fraction(value))
-        if kind is Kind.RUPIAH:
-            return _round_to_sen(value)
-        return round_for_show(value)
+        return hold_value(value, self.calculation.kind, self.calculation.rounding)
 
     def _bind_names(self, values: Values, lists: Collections) -> Bindings:
         names = {symbol.name: values.get(symbol.name) for symbol in self.calculation.inputs}
-        return names | {name: lists[name] for name in self.calculation.lists}
+        return names | {name: lists.get(name) for name in self.calculation.lists}
 
     def _is_within_limits(self, value: Any) -> bool:
         most = self.calculation.most
@@ -189,12 +241,6 @@ class Calculator:
                     return f"tanggalnya tidak terbaca dalam {say_calculation(part)}"
         assert isinstance(part, AddDays | DaysBetween | Holiday)
         return "hari libur tahun itu belum dikenal; tulis di bawah `kalender.libur` dalam profil kantor"
-
-
-def _round_to_sen(amount: Decimal | Fraction) -> int | Decimal:
-    """An amount with sen has two places, so that 12.5 is written 12.50."""
-    rounded = round_decimal(amount, places=2)
-    return rounded if isinstance(rounded, int) else rounded.quantize(SEN, context=_EXACT)
 
 
 def _reads_text(part: Any) -> bool:

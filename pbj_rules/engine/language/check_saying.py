@@ -21,11 +21,13 @@ from pbj_rules.engine.language.statements import (
     HasWords,
     Holiday,
     Product,
+    RuleList,
     Some,
     Statement,
     Subtrahend,
     Sum,
     Total,
+    Wording,
 )
 from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Not, Present, Source, Symbol, list_nodes
 from pbj_rules.values.formatting import rangkai
@@ -38,7 +40,7 @@ def say_statement(tree: Statement | Expression) -> str:
     return _CheckSayer({}).say(tree)
 
 
-def say_calculation(tree: Statement | Expression, values: Mapping[str, Any] | None = None) -> str:
+def say_calculation(tree: Statement | Expression | RuleList, values: Mapping[str, Any] | None = None) -> str:
     """Return what a rule calculates as a clause. A name in ``values`` is followed by its value."""
     rows = [part for part in list_nodes(tree) if isinstance(part, Elements)]
     return (_OneRowSayer if len(rows) == 1 else _CalculationSayer)(values or {}).say(tree)
@@ -82,6 +84,9 @@ class _CheckSayer(Sayer):
                 return say_value(share * 100, Kind.SHARE)
             case Literal(str() as words, of) if of.kind is Kind.TEXT:
                 return f"“{words}”"
+            case Wording(pieces):
+                said = (piece if isinstance(piece, str) else f"[{self.say(piece)}]" for piece in pieces)
+                return f"“{''.join(said)}”"
             case Sum(parts):
                 return self.join_parts(parts, "ditambah")
             case Product((Literal() as share, whole)) if share.type.kind is Kind.SHARE and type(whole) is not Divisor:

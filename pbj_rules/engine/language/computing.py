@@ -8,7 +8,7 @@ from __future__ import annotations
 import operator
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from decimal import Decimal
+from decimal import MAX_PREC, Context, Decimal
 from fractions import Fraction
 from functools import partial
 from math import prod
@@ -17,8 +17,11 @@ from typing import Any, ClassVar, Final, Protocol, TypeAlias
 from attrs import field
 
 from pbj_rules.engine.language.rows import Bindings, each_of, found_at
+from pbj_rules.engine.language.saying import say_choice, say_value
+from pbj_rules.engine.language.settling import list_open, settle
 from pbj_rules.engine.language.statements import (
     AddMonths,
+    BranchCondition,
     Count,
     DaysBetween,
     Difference,
@@ -34,6 +37,7 @@ from pbj_rules.engine.language.statements import (
     Subtrahend,
     Sum,
     Total,
+    Wording,
 )
 from pbj_rules.engine.language.texts import TEXT_KINDS, choose_normal_form, contains_part, contains_word
 from pbj_rules.engine.language.tree import (
@@ -54,15 +58,19 @@ from pbj_rules.engine.language.tree import (
 )
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.dates import add_months, find_date
+from pbj_rules.values.money import SEN
+from pbj_rules.values.numbers import ROUNDINGS, round_decimal
 from pbj_rules.values.quantities import quantity_amount
-from pbj_rules.values.quotients import get_exact
+from pbj_rules.values.quotients import get_exact, round_for_show
 
 __all__ = [
+    "EXACT",
     "EXTREMES",
     "MAX_WORKING_DAYS",
     "CompiledExpression",
     "Compiler",
     "WorkingDays",
+    "hold_value",
     "multiply",
     "read_percentage",
 ]
@@ -70,7 +78,9 @@ __all__ = [
 CompiledExpression: TypeAlias = "Callable[[Bindings], Any]"
 
 MAX_WORKING_DAYS: Final = 1000  # that are added to a day, one by one
-_STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
+_STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday, BranchCondition)
+EXACT: Final = Context(MAX_PREC)  # Decimals are only added and multiplied; a quotient is a Fraction
+_LEAST_GROUPED: Final = 10_000  # a smaller count may be a year, which has no dot
 EXTREMES: Final[Mapping[str, Callable[..., Any]]] = {"terkecil": min, "terbesar": max}
 _ABSENT: Final[tuple[object, ...]] = (None, "", (), [], {})
 
@@ -121,6 +131,8 @@ class Compiler:
                 return self.apply(contains_word if is_whole else self.contains, text, *words)
             case Holiday(day):
                 return self.apply(self.is_holiday, day)
+            case BranchCondition(branch_condition):
+                return lambda names: settle(branch_condition, select_known(names))
             case Some(elements, condition):
                 if condition is None:
                     return lambda names: any(True for _ in each_of(names, elements))
@@ -157,6 +169,14 @@ class Compiler:
                 return self.gather(word, self.expression(term), elements, condition)
             case Count(elements, condition):
                 return self.gather("jumlah", lambda _: 1, elements, condition)
+            case Wording(pieces):
+                return self.combine([self.compile_piece(piece) for piece in pieces], lambda *said: "".join(said))
+
+    def compile_piece(self, piece: str | Expression) -> CompiledExpression:
+        """Compile a part of a text to the words that stand for it."""
+        if isinstance(piece, str):
+            return lambda _: piece
+        return self.apply(partial(_say_in_text, piece.type.kind), piece)
 
     def apply(self, function: Callable[..., Any], *operands: Expression) -> CompiledExpression:
         """Compile a function of some values."""
@@ -283,15 +303,18 @@ class Compiler:
         if self.compile_once(tree)(names) is not None:
             return
         is_innermost = True
-        for part in self._list_needed(tree, names):
+        for part in self.list_needed(tree, names):
             for unknown in self.list_unknown(part, names):
                 is_innermost = False
                 yield unknown
         if is_innermost:
             yield tree
 
-    def _list_needed(self, tree: Any, names: Bindings) -> Iterator[Any]:
+    def list_needed(self, tree: Any, names: Bindings) -> Iterator[Any]:
         """Yield the parts that a tree's value follows from; those about elements once for each."""
+        if isinstance(tree, BranchCondition):
+            yield from list_open(tree.condition, select_known(names))
+            return
         if not isinstance(tree, Some | Count | Total):
             yield from list_operands(tree)
             return
@@ -301,6 +324,33 @@ class Compiler:
             counts = tree.condition is None or self.compile_once(tree.condition)(names) is not False
             if isinstance(tree, Total) and counts:
                 yield tree.term
+
+
+def select_known(names: Bindings) -> Bindings:
+    """Return the names that have a value."""
+    return {name: value for name, value in names.items() if value is not None}
+
+
+def hold_value(value: Any, kind: Kind, rounding: str = "") -> Any:
+    """Return a computed value as a case holds it: a percentage as 80, and rounded as its kind or ``rounding`` says."""
+    if value is not None and kind is Kind.SHARE:
+        value = Fraction(value) * 100
+    if not isinstance(value, Decimal | Fraction):
+        return value
+    if rounding:
+        return ROUNDINGS[rounding](Fraction(value))
+    if kind is not Kind.RUPIAH:
+        return round_for_show(value)
+    amount = round_decimal(value, places=2)
+    return amount if isinstance(amount, int) else amount.quantize(SEN, context=EXACT)  # 12.5 is written 12.50
+
+
+def _say_in_text(kind: Kind, value: Any) -> str:
+    if kind is Kind.CHOICE:
+        return say_choice(value)
+    if kind is Kind.COUNT and abs(value) < _LEAST_GROUPED:
+        return str(value)
+    return say_value(hold_value(value, kind), kind)
 
 
 def _add(*numbers: Any) -> Any:

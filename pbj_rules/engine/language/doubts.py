@@ -19,6 +19,7 @@ from pbj_rules.engine.language.statements import (
     Expression,
     Extreme,
     Product,
+    RuleList,
     Subtrahend,
     Sum,
     Total,
@@ -39,7 +40,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Type,
     get_kind,
-    list_nodes,
+    list_operands,
     symbols_of,
 )
 from pbj_rules.engine.language.units import DAY_UNITS, HUNDRED, NUMBERS, is_days, is_number, is_whole
@@ -60,7 +61,7 @@ def find_doubt(tree: Any, declared: Type | None = None, rates: Mapping[str, Any]
 
     ``declared``: the type that a fact states for this expression. ``rates``: the value of each parameter.
     """
-    for part in list_nodes(tree):
+    for part in _list_own_parts(tree):
         if isinstance(part, Total | Count | Difference) and part.readings:
             read, other = part.readings
             return f"tanpa kurung ada dua bacaan; tulis `{read}` atau `{other}`"
@@ -75,11 +76,19 @@ def find_doubt(tree: Any, declared: Type | None = None, rates: Mapping[str, Any]
 
 def find_mixed_units(tree: Any, rates: Mapping[str, Any] = _NO_RATES) -> str:
     """Return the first doubt about the units in an expression, from the outside in; empty if there is none."""
-    for part in list_nodes(tree):
+    for part in _list_own_parts(tree):
         doubt = _doubt_part(part, rates)
         if doubt:
             return doubt
     return ""
+
+
+def _list_own_parts(tree: Any) -> Iterator[Any]:
+    """Yield a tree and its parts, but for the rows of a list of rules, which are doubted where they are written."""
+    yield tree
+    for part in list_operands(tree):
+        if not isinstance(part, RuleList):
+            yield from _list_own_parts(part)
 
 
 def _doubt_part(part: Any, rates: Mapping[str, Any]) -> str:
@@ -320,7 +329,7 @@ def _doubt_declared_type(tree: Expression, declared: Type) -> str:
             f"hitungan ini memberi {_get_unit(tree.type)}, padahal satuannya {declared.unit}; "
             f"hitung dengan `{word} dari … sampai …`, atau perbaiki `satuan:`"
         )
-    is_converted = any(isinstance(part, Product) for part in list_nodes(tree))
+    is_converted = any(isinstance(part, Product) for part in _list_own_parts(tree))
     if is_converted or declared.unit in _WITHOUT_UNIT or tree.type.unit in _WITHOUT_UNIT:
         return ""
     if _get_unit(declared) == _get_unit(tree.type) or (declared.unit == PLAIN_DAYS and is_days(tree.type)):

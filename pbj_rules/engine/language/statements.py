@@ -5,7 +5,7 @@ The forms stand beside `Condition`, so that no reader of branches meets them.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Final, TypeAlias
 
@@ -17,6 +17,7 @@ from pbj_rules.engine.language.tree import (
     AddDays,
     And,
     Compare,
+    Condition,
     Kind,
     Literal,
     Not,
@@ -33,7 +34,9 @@ from pbj_rules.runtime.records import cached_property, frozen
 
 __all__ = [
     "AddMonths",
+    "BranchCondition",
     "Calculation",
+    "Cell",
     "Count",
     "DaysBetween",
     "Difference",
@@ -44,12 +47,15 @@ __all__ = [
     "HasWords",
     "Holiday",
     "Product",
+    "RuleList",
+    "RuleRow",
     "Some",
     "Statement",
     "Subject",
     "Subtrahend",
     "Sum",
     "Total",
+    "Wording",
 ]
 
 _COUNT: Final = Type(Kind.COUNT)
@@ -60,7 +66,7 @@ class Subject:
     """What a name stands for: a value, a record with ``parts``, or with ``many`` a list of such records.
 
     A list of papers of one kind is also the latest of them, where a part of it is named. ``element``: whether it is one
-    of several that are looked at.
+    of several that are looked at. ``made``: the rows of a list that rules make.
     """
 
     title: str
@@ -68,19 +74,22 @@ class Subject:
     parts: Mapping[str, Subject] = field(factory=dict)
     many: bool = False
     element: bool = False
+    made: RuleList | None = None
 
 
 @frozen
 class Elements:
     """Every element of one or more lists, each called ``name``; ``after``: the name of an earlier one of the same.
 
-    ``within``: whether a list is that of another element, and so another one each time.
+    ``within``: whether a list is that of another element, and so another one each time. ``made``: those of the
+    lists that rules make. They are part of the tree, so that whatever reads one also reads its conditions.
     """
 
     name: str
     of: tuple[str, ...]
     after: str = ""
     within: bool = False
+    made: tuple[RuleList, ...] = ()
 
 
 @frozen
@@ -219,6 +228,41 @@ class Holiday:
 
 
 @frozen
+class Wording:
+    """A text with values in it."""
+
+    parts: tuple[str | Expression, ...]
+    type: Type = Type(Kind.TEXT)
+
+
+@frozen
+class BranchCondition:
+    """A condition as branches write it, within a calculation."""
+
+    condition: Condition
+
+
+@frozen
+class Cell:
+    column: str
+    calculation: Calculation
+
+
+@frozen
+class RuleRow:
+    condition: BranchCondition
+    cells: tuple[Cell, ...]
+
+
+@frozen(cache_hash=True)
+class RuleList:
+    """A list that holds each of these rows whose condition holds."""
+
+    id: str
+    rows: tuple[RuleRow, ...]
+
+
+@frozen
 class Calculation:
     """A value that a rule computes.
 
@@ -226,7 +270,7 @@ class Calculation:
     that it may be, or the largest number on either side of zero.
     """
 
-    tree: Expression | Statement
+    tree: Expression | Statement | RuleList
     kind: Kind
     rounding: str = ""
     most: int | date | None = None
@@ -238,19 +282,34 @@ class Calculation:
 
     @cached_property
     def lists(self) -> tuple[str, ...]:
-        """The lists that it reads."""
+        """The case's lists that it reads."""
         elements = (part for part in list_nodes(self.tree) if isinstance(part, Elements))
-        return tuple(dict.fromkeys(name for element in elements for name in element.of))
+        names = dict.fromkeys(name for element in elements for name in element.of)
+        return tuple(name for name in names if name not in self.rule_lists)
+
+    @cached_property
+    def rule_lists(self) -> Mapping[str, RuleList]:
+        """The lists of rules that it reads, by id."""
+        return {part.id: part for part in list_nodes(self.tree) if isinstance(part, RuleList)}
+
+    @cached_property
+    def may_settle(self) -> bool:
+        """Whether it can have a value while some of its inputs have none."""
+        return any(isinstance(part, And | Or) for part in list_nodes(self.tree)) or bool(self.rule_lists)
 
     @property
     def is_certain(self) -> bool:
-        """Whether it has a value whenever its inputs have: a name, a constant, or such a day plus calendar days."""
+        """Whether it has a value whenever its inputs have: names and constants, as a text or as days added."""
         tree = self.tree
-        parts = (tree.day, tree.days) if isinstance(tree, AddDays) and not tree.working else (tree,)
-        return all(isinstance(part, Symbol | Literal) for part in parts)
+        parts: Sequence[object] = (tree,)
+        if isinstance(tree, AddDays) and not tree.working:
+            parts = (tree.day, tree.days)
+        elif isinstance(tree, Wording):
+            parts = tree.parts
+        return all(isinstance(part, Symbol | Literal | str) for part in parts)
 
 
 Arithmetic: TypeAlias = "Sum | Subtrahend | Product | Divisor | Difference | Extreme"
-Expression: TypeAlias = "Symbol | Literal | Arithmetic | AddDays | AddMonths | DaysBetween | Total | Count"
+Expression: TypeAlias = "Symbol | Literal | Arithmetic | AddDays | AddMonths | DaysBetween | Total | Count | Wording"
 Joined: TypeAlias = "Not[Statement] | And[Statement] | Or[Statement]"
-Statement: TypeAlias = "Compare[Expression] | OneOf | Present | Some | HasWords | Holiday | Joined"
+Statement: TypeAlias = "Compare[Expression] | OneOf | Present | Some | HasWords | Holiday | BranchCondition | Joined"

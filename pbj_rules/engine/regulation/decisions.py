@@ -15,11 +15,11 @@ from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
 from pbj_rules.engine.regulation.known import (
     BRANCH_CONDITION,
-    CALCULATION,
     CONDITION,
     ID,
     NAME,
     OTHERWISE,
+    RESULT,
     TARGET,
     Named,
     Single,
@@ -57,7 +57,7 @@ class Branch:
     citation: Citation = inline(Citation)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
     hasil: Mapping[str, Expression | Statement] = key(
-        MapOf(CALCULATION, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir atau tagihan", {}
+        MapOf(RESULT, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir atau tagihan, atau `{teks: …}`", {}
     )
     dicatat: bool = key(Flag(), "tidak, bila cabang ini berarti tidak ada yang diputuskan", True)
     meniadakan: tuple[str, ...] = key(
@@ -128,7 +128,9 @@ class Branch:
 
     def check_computed(self, term: Expression | Statement, at: Place) -> None:
         """The names that a branch computes from have a value when it holds."""
-        for symbol in symbols_of(term):
+        from pbj_rules.engine.language.statements import Calculation  # most branches have no results
+
+        for symbol in () if Calculation(term, get_kind(term)).may_settle else symbols_of(term):
             if not symbol.wajib and not requires(self.jika, Present(symbol)):
                 remedy = f"tambahkan `ada {symbol.name}` pada setiap kemungkinan dalam `jika`"
                 at.note(f"`{symbol.name}` boleh tidak ada, jadi belum tentu dapat dihitung", "", remedy)

@@ -5,6 +5,7 @@ Files are read twice: for what they declare, then, with that known, to see that 
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any, Final
 
@@ -12,7 +13,7 @@ from attrs import define, field
 
 from pbj_rules.engine.language.tree import And, Condition, Source, symbols_of
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.shapes import INVALID, Place, Shape, Text, Wrapper, nearest
+from pbj_rules.inputs.shapes import INVALID, Either, Field, Place, Record, Shape, Text, Wrapper, nearest
 from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
@@ -28,6 +29,7 @@ __all__ = [
     "LABEL",
     "NAME",
     "OTHERWISE",
+    "RESULT",
     "ROW",
     "SHORT",
     "Known",
@@ -139,7 +141,6 @@ class Expression(Text):
 
     longest: int = 20_000
     meaning: str = "kondisi, mis. `jumlah_peserta >= kuorum_peserta`"
-    is_term: bool = False
     joins: bool = False
 
     def read(self, node: Node, place: Place) -> Any:
@@ -147,17 +148,17 @@ class Expression(Text):
         if words is INVALID or place.known is None:
             return words
         from pbj_rules.engine.language.lexer import ConditionError  # rules that were read before need no parser
-        from pbj_rules.engine.language.parser import parse_condition
 
         try:
-            if self.is_term:
-                from pbj_rules.engine.language.calculation_parser import parse_term
-
-                return parse_term(words, place.known.vocabulary)
-            return self.validate(parse_condition(words, place.known.vocabulary), place)
+            return self.parse(words, place)
         except ConditionError as error:
             place.note(error.describe(words), error.expected, error.remedy, kode="kondisi-salah")
             return None
+
+    def parse(self, words: str, place: Place) -> Any:
+        from pbj_rules.engine.language.parser import parse_condition
+
+        return self.validate(parse_condition(words, place.known.vocabulary), place)
 
     def validate(self, tree: Condition, place: Place) -> Condition | None:
         if not self.joins and any(symbol.source is Source.ELEMENT for symbol in symbols_of(tree)):
@@ -177,6 +178,55 @@ class _BranchCondition(Expression):
         return And(()) if is_otherwise(str(node.value)) else super().read(node, place)
 
 
+@frozen
+class _Term(Expression):
+    longest: int = 2_000
+    meaning: str = "hitungan, mis. `lembar kali tarif`"
+
+    def parse(self, words: str, place: Place) -> Any:
+        from pbj_rules.engine.language.calculation_parser import parse_term
+
+        return parse_term(words, place.known.vocabulary)
+
+
+@frozen
+class _Result(_Term):
+    """A calculation where a text may stand too, whose spelling its error shows."""
+
+    def parse(self, words: str, place: Place) -> Any:
+        from pbj_rules.engine.language.lexer import ConditionError
+
+        try:
+            return super().parse(words, place)
+        except ConditionError as error:
+            is_capitalized = words[0].isupper() and not words.startswith("Rp")
+            if is_capitalized or place.known.vocabulary.symbols.keys().isdisjoint(words.split()):
+                spelling = f"bila ini teks, tulis `{{teks: {json.dumps(words, ensure_ascii=False)}}}`"
+                error.remedy = spelling if is_capitalized or not error.remedy else f"{error.remedy}; {spelling}"
+            raise
+
+
+@frozen
+class _Wording(_Term):
+    meaning: str = "teks; `{nama}` di dalamnya diganti nilainya"
+
+    def parse(self, words: str, place: Place) -> Any:
+        from pbj_rules.engine.language.calculation_parser import parse_wording
+
+        return parse_wording(words, place.known.vocabulary)
+
+
+@frozen
+class _Worded(Wrapper):
+    """`{teks: …}`, read to the tree of that text."""
+
+    shape: Shape = Record({"teks": Field(_Wording())})
+
+    def read(self, node: Node, place: Place) -> Any:
+        record = self.shape.read(node, place)
+        return record if record is INVALID else record["teks"]
+
+
 def is_otherwise(text: str) -> bool:
     """Return whether a branch's `jika` says that it holds when no other does."""
     return text.casefold().replace("_", " ").replace("-", " ").split() == OTHERWISE.split()
@@ -185,7 +235,9 @@ def is_otherwise(text: str) -> bool:
 CONDITION: Final = Expression()
 BRANCH_CONDITION: Final = _BranchCondition()
 JOIN: Final = Expression(joins=True)
-CALCULATION: Final = Expression(longest=2_000, meaning="hitungan, mis. `lembar kali tarif`", is_term=True)
+CALCULATION: Final = _Term()
+_RESULTS: Final = (_Result(), _Worded())
+RESULT: Final = Either(lambda node: _RESULTS[isinstance(node.value, dict)], _RESULTS)
 TARGET: Final = Target()
 
 

@@ -84,6 +84,9 @@ def translate_formula(
             f'dan untuk satu tulis rumusnya sebagai hitungan, mis. `nilai: "harga kali {older.split_number}"`'
         )
         return evolve(formula, text="", fault=describe_unclear(f"rumus `{name}`", doubt, older.written_at))
+    if formula.fault is not None:  # its advice is about a spelling that its author has not seen
+        remedy = f'tulis rumus ini sebagai `nilai: "{formula.text}"`, dengan perbaikan itu'
+        return evolve(formula, fault=evolve(formula.fault, remedy=remedy))
     return formula
 
 

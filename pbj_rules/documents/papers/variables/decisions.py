@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Any
 
-from pbj_rules.documents.fields.blanks import Blank, Blanks, Undecided
+from pbj_rules.documents.fields.blanks import Blank, Blanks, OpenList, Undecided
 from pbj_rules.documents.fields.declared import Fields, key_of
 from pbj_rules.documents.fields.names import list_own_parameters, list_rule_names
 from pbj_rules.documents.fields.records import Concluded
@@ -43,6 +43,21 @@ def build_conclusions(
         "dasar_syarat": {key_of(name): concluded.cite_condition(name) for name in declared_decisions},
         "hasil": Concluded(results, partial(_make_undecided, fields, blanks, "hasil")),
     }
+
+
+def build_rule_lists(production: Production, fields: Fields, blanks: Blanks) -> Iterator[tuple[str, str, Any]]:
+    """Yield the part, the name and the rows of each list of rules. One that no row has made is a blank."""
+    premises = production.conclusions.facts
+    for listed, columns in fields.rule_lists.items():
+        part, _, name = listed.partition(".")
+        if listed not in premises:
+            blank = blanks.blank(listed, name.replace("_", " "))
+            yield part, name, OpenList(blank, {column.name: blank.named(column.title) for column in columns})
+            continue
+        rows = []
+        for number in range(1, premises[listed] + 1):
+            rows.append({column.name: premises.get(f"{listed}[{number}].{column.name}") for column in columns})
+        yield part, name, rows
 
 
 def _make_undecided(fields: Fields, blanks: Blanks, group: str, name: str) -> Blank:

@@ -59,7 +59,7 @@ def _list_read_fields(node: Node) -> Iterator[str]:
         for child in node.value:
             yield from _list_read_fields(child)
     for key, child in node.value.items() if isinstance(node.value, dict) else ():
-        if key in ("jika", "hasil") or (key == "nilai" and isinstance(child.value, str)):
+        if key in ("jika", "hasil", "isi") or (key == "nilai" and isinstance(child.value, str)):
             yield from re.findall(r"\w+\.\w+", " ".join(child.texts()))
         else:
             yield from _list_read_fields(child)

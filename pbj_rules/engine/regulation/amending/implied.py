@@ -13,11 +13,11 @@ from pbj_rules.inputs import Node
 
 __all__ = ["add_implied_names"]
 
-_TITLED: Final = ("fakta", "parameter", "keputusan")
+_TITLED: Final = ("fakta", "koleksi", "parameter", "keputusan")
 
 
 def add_implied_names(files: Files) -> Files:
-    """Return the files with a `judul` for each fact, parameter and decision, and an `aturan` for each branch."""
+    """Return the files with a `judul` for each fact, list, parameter and decision, and an `aturan` for each branch."""
     return edit_files(files, _complete_entry)
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 from datetime import date
 from hashlib import sha256
+from pathlib import Path
 from typing import Any, Final
 
 from attrs import asdict
 
+from pbj_rules.engine.language.tree import Source
 from pbj_rules.engine.regulation.loading.contents import Contents
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
 from pbj_rules.engine.regulation.loading.units import list_refused_units
@@ -50,6 +52,7 @@ def build_regulation(head: Head, rules: RuleFiles, contents: Contents, *, is_sou
         bypasses=_find_bypasses(rules) if is_sound else (),
         daerah=rules.district,
         refused_units=tuple(list_refused_units(contents.entries["parameter"], rules.enacted_parameters)),
+        has_unread_answers=_has_unread_answers(rules, contents),
         **(contents.entries | lazy_entries),
     )
 
@@ -69,6 +72,16 @@ def _identify(head: Head, rules: RuleFiles) -> dict[str, Any]:
         identity["nama"] = layers.law
         identity["keberlakuan"] = (*layers.berlaku, *identity["keberlakuan"])  # the uppermost first
     return identity
+
+
+def _has_unread_answers(rules: RuleFiles, contents: Contents) -> bool:
+    """An answer whose row national law has repealed does not count."""
+    for fact in contents.entries["fakta"].values():
+        if fact.asal is Source.ANSWER and not fact.baris:
+            is_repealed = rules.sources.layers and Path(fact.written_at[0] or "").parent == rules.sources.base
+            if not is_repealed:
+                return True
+    return False
 
 
 def _find_bypasses(rules: RuleFiles) -> tuple[Bypass, ...]:

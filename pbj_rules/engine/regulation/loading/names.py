@@ -98,7 +98,19 @@ def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
         _list_anomalies_by_row(entries),
         rules.gone,
     )
-    return evolve(known, settings=rules.settings.in_force)
+    known = evolve(known, settings=rules.settings.in_force)
+    if any(collection.rows for collection in collections):
+        known.vocabulary = _add_rule_lists(declarations.parts, known)
+    return known
+
+
+def _add_rule_lists(parts: Files, known: Known) -> Vocabulary:
+    """Return the vocabulary in which each list of rules has its rows. The second reading reports their faults."""
+    file = parts.parts["fakta"]
+    only_lists = evolve(file, value={"koleksi": file.value["koleksi"]})
+    entries = read_value(FILES["fakta"], only_lists, [], evolve(known, taken=set())) or {"koleksi": {}}
+    made = {name: collection.subject for name, collection in entries["koleksi"].items() if collection.rows}
+    return evolve(known.vocabulary, lists={**known.vocabulary.lists, **made})
 
 
 def _type_calculated_facts(facts: Mapping[str, Fact], vocabulary: Vocabulary) -> Vocabulary:
