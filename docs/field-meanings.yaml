@@ -164,14 +164,17 @@ declared.Scoring:
 
 derived.Derived:
   title: Derived value
-  about: Each has exactly one operation, or else `sertakan` alone. [Derived values](../reference/templates.md#derived-values) explains how they behave.
+  about: Each has `nilai` or exactly one operation, or else `sertakan` alone. [Derived values](../reference/templates.md#derived-values) explains how they behave.
   keys:
     judul: The title; by default the name, with spaces for `_`
     cadangan: A fallback for the entry of the same name. It applies only if `lazim` has no value for it and its own inputs are filled
     sertakan: Inserts the `isian` and `turunan` of `isian/bagian/<name>.yaml` here. The including file's own names win
-    hitung: Arithmetic
-    hari: The days between two dates
-    tanggal: A later date
+    nilai: An [expression](../reference/rule-language.md#expressions), such as `"1,5% dari neto"`. The next five keys go only with it
+    pembulatan: Rounds to a whole number. Give at most one of this key and the next two
+    desimal: Rounds half up to this many places, at most 12
+    bulat_seperti: Rounds to a whole number, but to the sen if one of these values or lists has sen
+    bila_pembagi_nol: Only `0`. A division by zero then gives 0 instead of a blank
+    tanpa_akhir_pekan: Added working days skip only Saturday and Sunday. Holidays still count, so `pbj check` warns of it in an office's file
     tahun: The year of a date
     satuan: The unit of a quantity
     kalimat: Text with values in it
@@ -188,34 +191,7 @@ derived.Derived:
     baris: Rows that are written out
     setiap: The rows with computed columns added
 
-arithmetic.Calculated:
-  title: hitung
-  about: "[Operations](../reference/templates.md#operations) gives the formula and its rounding."
-  keys:
-    tambah: Terms to add
-    kurang: Terms to subtract
-    kali: Factors
-    bagi: Terms whose sum is the divisor. A divisor of 0 gives 0
-    desimal: Decimal places of a product or quotient, up to 12
-    sen: Values or lists whose sen make a quotient keep its own
-    paling_banyak: The upper limit of the result
-    paling_sedikit: The lower limit, which is applied last
-
-arithmetic.Days:
-  title: hari
-  keys:
-    dari: The first date
-    sampai: The second date. The result is 0 unless it is later
-
-arithmetic.Later:
-  title: tanggal
-  keys:
-    sesudah: The date to count from
-    hari: The number of days
-    tanpa_akhir_pekan: Counts only Monday to Friday. Holidays still count, so `pbj check` warns of it in an office's file
-    hari_kerja: Counts only the office's [working days](../reference/rule-language.md#working-days)
-
-arithmetic.Year:
+wording.Year:
   title: tahun
   keys:
     dari: The date
@@ -248,7 +224,7 @@ decision_table.DecisionTable:
   about: "[Decision tables](../reference/templates.md#decision-tables) explains missing values and guesses."
   keys:
     baris: The rows. The first that holds gives the result; if none does, the result is absent
-    semua: Lists every row that is known to hold instead. A single `maka` becomes the column `nilai`
+    semua: Lists every row that holds instead. A single `maka` becomes the column `nilai`
 
 decision_table.TableRow:
   title: Table row

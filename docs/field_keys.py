@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.decision_table import Condition, _ConditionShape
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.derived import DERIVED
 from pbj_rules.documents.fields.formulas.base import NAME, NUMBER_OR_TEXT
+from pbj_rules.documents.fields.formulas.older import OLDER_FORMULAS
 from pbj_rules.documents.fields.outcomes import Premise, _PremiseShape
 from pbj_rules.inputs import shapes
 from pbj_rules.inputs.declarations import Made
@@ -69,7 +70,9 @@ def find_records() -> dict[str, dict[str, Field]]:
         if isinstance(shape, Made):
             records[name] = dict(shape.record.fields)
         else:
-            records[name] = {**shape.fields, **INCLUDE}
+            # The older formulas still load, but nobody should write one.
+            current = {key: field for key, field in shape.fields.items() if key not in OLDER_FORMULAS}
+            records[name] = {**current, **INCLUDE}
         pending += [field.shape for field in records[name].values()]
     return records
 
