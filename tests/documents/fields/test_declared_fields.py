@@ -8,15 +8,17 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.documents.fields.loading import read_fields
-from pbj_rules.documents.fields.names import known_names
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import InputError
 
 
 @pytest.fixture
 def common(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The common file of a copy of the shipped fields, with a cache of its own."""
-    known_names(SHIPPED.fields, "hps")  # reads the shipped rules, whose entries do not belong in this cache
+    # The entries of the shipped fields and rules do not belong in this cache.
+    read_fields(SHIPPED.place)
+    list(shipped_regulations().values())
     monkeypatch.setenv("PBJ_CACHE", str(tmp_path / "tembolok"))
     shutil.copytree(SHIPPED.place, tmp_path / "kantor")
     return tmp_path / "kantor" / "isian.yaml"

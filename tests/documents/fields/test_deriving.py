@@ -15,17 +15,16 @@ from hypothesis import strategies as st
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.blanks import Blank, Blanks, MissingList
-from pbj_rules.documents.fields.derived import DERIVED, read_through
+from pbj_rules.documents.fields.derived import read_through
 from pbj_rules.documents.fields.loading import read_fields
 from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.fields.names import known_names
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import read_shape
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, paper, text_of_paper
+from tests.documents.fields.formulas.translating import read_formula, translate
 from tests.documents.reading_word import highlighted, whole_text
 
 ROWS = [
@@ -37,9 +36,7 @@ ROWS = [
 
 def derived(way: str, given: Mapping[str, Any], context: Mapping[str, Any]) -> Any:
     """What a value that is declared so comes to."""
-    declared, problems = read_shape(DERIVED, node_from_python({"x": {"judul": "x", way: given}}), None)
-    assert problems == []
-    return declared[0].how.value(context)
+    return translate(read_formula(way, given), {}).value(context)
 
 
 @pytest.mark.parametrize("absent", [None, Blanks().blank("isian.x", "nilai")], ids=["optional", "blank"])
@@ -435,6 +432,7 @@ def refused(tmp_path: Path) -> Refused:
 
 
 REPORT = "laporan-pelaksanaan-pemilihan"
+TOTAL = "nilai: sebelum_ppn + ppn}"
 
 
 @pytest.mark.parametrize(
@@ -448,20 +446,20 @@ REPORT = "laporan-pelaksanaan-pemilihan"
          "turunan.jumlah_rincian.jumlah.kolom", "`uraian` bukan bilangan (seharusnya isian bertipe rupiah"),
         ("hps", "{dari: rincian, kolom: jumlah}", "{dari: ppn, kolom: jumlah}",
          "turunan.jumlah_rincian.jumlah.dari", "`ppn` bukan daftar"),
-        ("hps", "sebelum_ppn, ppn]", "sebelum_ppn, pnp]",
+        ("hps", TOTAL, "hitung: {tambah: [sebelum_ppn, pnp]}}",
          "turunan.jumlah_seluruhnya.hitung.tambah", "`pnp` tidak dikenal. Mungkin maksudnya `ppn`"),
-        ("hps", "sebelum_ppn, ppn]", "sebelum_ppn, batas_akhir]",
+        ("hps", TOTAL, "hitung: {tambah: [sebelum_ppn, batas_akhir]}}",
          "turunan.jumlah_seluruhnya.hitung.tambah", "`batas_akhir` bukan bilangan"),
-        ("hps", "seluruhnya, hitung: {tambah: [sebelum_ppn, ", "x, hitung: {kurang: [jumlah_seluruhnya, ",
+        ("hps", TOTAL, "hitung: {kurang: [jumlah_seluruhnya, ppn]}}",
          "turunan.jumlah_seluruhnya.hitung.kurang", "`jumlah_seluruhnya` tidak dikenal"),
         ("hps", "  jumlah_rincian: {", "  pagu: {judul: x, banyak: {dari: rincian}}\n  jumlah_rincian: {",
          "turunan.pagu", "`pagu` sudah menjadi nama lain. Pakai nama lain"),
-        ("hps", "hitung: {tambah: [sebelum_ppn, ppn]}", "kosong: {}",
+        ("hps", TOTAL, "kosong: {}}",
          "turunan.jumlah_seluruhnya", "kunci `kosong` tidak dikenal"),
-        ("hps", ", hitung: {tambah: [sebelum_ppn, ppn]}", "",
+        ("hps", f", {TOTAL}", "}",
          "turunan.jumlah_seluruhnya", "tidak mengatakan bagaimana nilainya didapat (seharusnya tepat satu dari"),
         ("hps", "jumlah rincian, jumlah:", "jumlah rincian, banyak: {dari: rincian}, jumlah:",
-         "turunan.jumlah_rincian", "memuat `jumlah` dan `banyak` sekaligus (seharusnya tepat satu dari saring,"),
+         "turunan.jumlah_rincian", "memuat `jumlah` dan `banyak` sekaligus (seharusnya tepat satu dari nilai,"),
         (REPORT, "kolom: hasil, ada: true", "kolom: hasil",
          "turunan.paket_selesai.saring", "(seharusnya tepat satu dari ada, kosong, sama, selain, seperti)"),
         (REPORT, "menurut: metode", "menurut: metod",
