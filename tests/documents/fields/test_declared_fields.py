@@ -44,6 +44,13 @@ def test_fields_from_the_cache_are_those_that_were_checked(common: Path) -> None
     assert checked.papers["hps"].file == str(common.parent / "isian" / "hps.yaml")
 
 
+def test_the_fields_of_an_office_with_its_own_formula_are_kept(common: Path, tmp_path: Path) -> None:
+    (tmp_path / "sendiri" / "isian").mkdir(parents=True)
+    (tmp_path / "sendiri" / "isian" / "hps.yaml").write_text("turunan: {lipat: {nilai: ppn kali 2}}", encoding="utf-8")
+    read_fields(SHIPPED.place, tmp_path / "sendiri")
+    assert len(kept(common)) == 1
+
+
 def test_another_folder_that_says_the_same_has_its_own_file_names(common: Path, tmp_path: Path) -> None:
     read_fields(common.parent)
     other = Path(shutil.copytree(common.parent, tmp_path / "lain"))

@@ -150,9 +150,18 @@ def test_a_later_day_stays_unless_its_period_has_another_unit(days, working, wee
         ({"tambah": ["banyak"], "bagi": [30], "paling_sedikit": "ppn"}, {"banyak": 2, "ppn": Decimal("1.75")}, "1,75"),
         ({"tambah": ["banyak"], "bagi": [4], "sen": ["volume"]}, {"banyak": 1, "volume": "2,5 m3"}, "0"),
         ({"tambah": ["harga"], "kurang": ["bobot"]}, {"harga": 10, "bobot": Decimal("2.5")}, "7,5"),
+        ({"tambah": ["banyak"], "bagi": [1, "geser"]}, {"banyak": 7, "geser": -1}, "0"),
     ],
-    ids=["rate-left-out-is-no-limit", "rate-as-limit-is-not-rounded", "quantity-has-no-sen", "sum-is-not-padded"],
+    ids=[
+        "rate-left-out-is-no-limit",
+        "rate-as-limit-is-not-rounded",
+        "quantity-has-no-sen",
+        "sum-is-not-padded",
+        "zero-sum",
+    ],
 )
 def test_a_rare_combination_keeps_its_value(keys, values, shown):
     assert show(older_values.calculate(keys, values)) == shown
-    assert show(translate(read_formula("hitung", keys), MEANINGS).value(values)) == shown
+    assert (
+        show(translate(read_formula("hitung", keys), MEANINGS).value(values | {MAKE_BLANK: make_lone_blank})) == shown
+    )
