@@ -70,11 +70,14 @@ class _Story:
         for step in self.result.jejak:
             match step.jenis:
                 case "keputusan":
+                    self.list_rows(step)
                     self.decision(next(decisions))
                 case "turunan" if (step.aturan, step.kunjungan) not in derived:  # a row's papers derive it again
                     derived.add((step.aturan, step.kunjungan))
+                    self.list_rows(step)
                     self.derivation(step)
                 case "dokumen":
+                    self.list_rows(step)
                     self.paper(next(papers))
                 case "panggil":
                     self.say("»", f"menjalankan {self.name_called(step)}", "cyan")
@@ -153,6 +156,14 @@ class _Story:
             quote = "" if one.kutipan in self.told else f": “{one.kutipan}”"
             self.told.add(one.kutipan)
             self.details({"hukum yang berlaku": f"{row}{difference(one)}{quote}"}, "magenta")
+
+    def list_rows(self, step: Jejak) -> None:
+        """Say once which rows held in the lists of rules that a step made."""
+        values = {**self.regulation.rates, **self.case.parameter, **step.premis}
+        for line in CaseTeller(self.regulation).list_step_rows(step, values):
+            if line not in self.told:
+                self.told.add(line)
+                self.say("∴", line)
 
     def derivation(self, step: Jejak) -> None:
         for name, value in step.kesimpulan.items():

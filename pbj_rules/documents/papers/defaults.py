@@ -146,7 +146,7 @@ class Defaults:
         for name in usual:
             for phrases in self.phrases if f"{part}.{name}" in self.following else ():
                 reworded[name] = phrases.follow(reworded[name], case)
-            for parameter, number, *_ in case.limits if isinstance(usual[name], str) else ():
+            for parameter, number, _ in case.limits if isinstance(usual[name], str) else ():
                 for old, new in self.limits.get(parameter, {}).items():
                     reworded[name] = reworded[name].replace(old, new.replace("{}", str(number)))
         return reworded

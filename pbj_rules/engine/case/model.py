@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
 
@@ -20,18 +20,9 @@ from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 from pbj_rules.values.numbers import write_decimal
 
-__all__ = ["Case", "FirmDay", "Limit", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
+__all__ = ["Case", "FirmDay", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
 
 TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
-
-
-class Limit(NamedTuple):
-    """A parameter as the papers of one case read it. ``basis``: what they cite for it."""
-
-    name: str
-    number: Money
-    basis: str
-    unit: str
 
 
 class PlannedValue:
@@ -65,6 +56,7 @@ class Case:
         screened: What issued papers took from the blacklist, which counts before today's list. Not in a file either.
         turns: The id and position of issued papers, and how many winners had left before each. Nor is this.
         limits: The parameters that its rules or its own settings change, with the basis. Added like ``timeline``.
+        units: The units that its rules add or change, by parameter. Added likewise.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -89,7 +81,8 @@ class Case:
     timeline: Timeline | None = field(default=None, eq=False)
     screened: tuple[ScreenedBidder, ...] = ()
     turns: tuple[tuple[tuple[str, int], int], ...] = ()
-    limits: tuple[Limit, ...] = field(default=(), eq=False)
+    limits: tuple[tuple[str, Money, str], ...] = field(default=(), eq=False)
+    units: tuple[tuple[str, str], ...] = field(default=(), eq=False)
 
     def __hash__(self) -> int:
         return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common
@@ -97,7 +90,7 @@ class Case:
     def to_dict(self) -> dict[str, Any]:
         """Return the case as JSON values; `Engine.read` reverses this."""
         parts = asdict(self, recurse=False, filter=lambda item, part: part not in (item.default, {}))
-        for name in ("doubts", "timeline", "screened", "turns", "limits"):
+        for name in ("doubts", "timeline", "screened", "turns", "limits", "units"):
             parts.pop(name, None)
         parts |= parts.pop("bagian", {})
         if self.fakta:
@@ -116,12 +109,12 @@ class Case:
         typed, planned = vars(self).get("_planning", (None, None))
         if typed is None or planned != self.isian:
             return self
-        return evolve(self, isian=copy_nested(typed), timeline=None, limits=())
+        return evolve(self, isian=copy_nested(typed), timeline=None, limits=(), units=())
 
     def copy(self) -> Case:
         """Return an equal case that shares no mapping with this one."""
         parts = asdict(self, recurse=False)
-        del parts["timeline"], parts["screened"], parts["turns"], parts["limits"]  # they never change
+        del parts["timeline"], parts["screened"], parts["turns"], parts["limits"], parts["units"]  # they never change
         return evolve(self, **copy_nested(parts))
 
     def find_reason(self, key: str) -> str | None:

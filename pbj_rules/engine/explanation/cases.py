@@ -14,7 +14,6 @@ from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.saying import say, say_reason, say_value
 from pbj_rules.engine.language.settling import settle
-from pbj_rules.engine.language.statements import Calculation
 from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
 from pbj_rules.engine.language.writing import negate
 from pbj_rules.engine.regulation.citations import Basis, Citation
@@ -92,16 +91,29 @@ class CaseTeller:
         lines: list[str] = []
         for fact in list_derived(self.named(decision).fakta, self.regulation.fakta):
             if fact.turunan is None and fact.id in values and (fact.id in derived or _has_inputs(fact, values)):
-                lines += self.list_rows(fact.calculation, values) if fact.calculation else ()
+                lines += self.list_rows(fact.calculation.rule_lists, values) if fact.calculation else ()
                 lines.append(self.derivation(fact.id, values))
         return list(dict.fromkeys(lines))
 
-    def list_rows(self, calculation: Calculation, values: Mapping[str, Any]) -> Iterator[str]:
-        """Yield a line for each row that held in the lists of rules that a calculation reads."""
+    def list_step_rows(self, step: Jejak, values: Mapping[str, Any]) -> Iterator[str]:
+        """Do `list_rows` for the lists that a step of a trace calculated from, or made for a paper."""
+        rule_lists = self.regulation.rule_lists
+        if not rule_lists:
+            return
+        facts = [self.regulation.fakta[name] for name in step.kesimpulan] if step.jenis == "turunan" else []
+        calculations = [fact.calculation for fact in facts if fact.calculation is not None]
+        for decision in self.regulation.row(step.baris).keputusan:
+            taken = [branch for branch in decision.cabang if branch.aturan == step.aturan]
+            calculations += [result for branch in taken for _, result, _ in branch.list_results()]
+        read = {name for calculation in calculations for name in calculation.rule_lists} | step.premis.keys()
+        yield from self.list_rows([name for name in rule_lists if name in read], values)
+
+    def list_rows(self, lists: Iterable[str], values: Mapping[str, Any]) -> Iterator[str]:
+        """Yield a line for each row that held in some lists of rules."""
         typed = {name: restore_day(value) for name, value in values.items()}
-        for name, made in calculation.rule_lists.items():
+        for name in lists:
             listed = self.regulation.koleksi[name]
-            for row in made.rows:
+            for row in listed.made.rows if listed.made else ():
                 condition = row.condition.condition
                 if settle(condition, typed):
                     reason = f"karena {_reason(condition, values)}" if symbols_of(condition) else "selalu"
@@ -112,7 +124,7 @@ class CaseTeller:
         branch = next(branch for branch in self.named(decision).cabang if branch.aturan == decision.aturan)
         lines = self.list_derivations(decision, steps)
         for _, calculation, _ in branch.list_results():
-            lines += self.list_rows(calculation, {**decision.fakta, **decision.parameter})
+            lines += self.list_rows(calculation.rule_lists, {**decision.fakta, **decision.parameter})
         return list(dict.fromkeys((*lines, *_list_results(decision, branch))))
 
     def named(self, decision: Keputusan) -> Decision:

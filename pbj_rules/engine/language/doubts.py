@@ -129,7 +129,9 @@ def _doubt_amounts(parts: Sequence[Expression]) -> str:
         amount, other = _name_part(amounts[0]), _name_part(part)
         if part.type.kind is Kind.SHARE:
             return f"uang {amount} bercampur dengan persentase {other}; tulis dari apa, mis. `harga + 10% dari harga`"
-        if is_whole(part.type) and part.type.unit != BARE:
+        # A paper calls any whole number that it computes a count, also a sum of amounts.
+        is_of_paper = not part.type.unit and any("." in symbol.name for symbol in symbols_of(part))
+        if is_whole(part.type) and part.type.unit != BARE and not is_of_paper:
             return f"uang {amount} bercampur dengan bilangan {other}; kalikan dahulu dengan tarifnya, atau `kali Rp1`"
     return ""
 

@@ -158,6 +158,10 @@ class Expression(Text):
     def parse(self, words: str, place: Place) -> Any:
         from pbj_rules.engine.language.parser import parse_condition
 
+        if is_otherwise(words):
+            remedy = "tulis syaratnya, mis. `tidak (…)`; tanpa `jika` berarti selalu"
+            place.note(f"`{OTHERWISE}` hanya untuk cabang keputusan", "", remedy, kode="kondisi-salah")
+            return None
         return self.validate(parse_condition(words, place.known.vocabulary), place)
 
     def validate(self, tree: Condition, place: Place) -> Condition | None:

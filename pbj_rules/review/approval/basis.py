@@ -34,7 +34,7 @@ __all__ = ["Basis", "Change", "basis_of", "changes", "digest_of_data", "list_tem
 Basis = Mapping[str, Mapping[str, str]]
 # Longer values are not told whole in words.
 _LONGEST: Final = 60
-_UNSTATED: Final = ("screened", "turns", "regulasi_bawaan", "timeline")  # no case file has these
+_UNSTATED: Final = ("screened", "turns", "regulasi_bawaan", "timeline", "units")  # no case file has these
 
 
 @attrs.frozen

@@ -77,10 +77,10 @@ def test_own_bands_are_proved_at_the_values_of_their_parameters(pbj, tmp_path):
     assert "TUMPANG" in pbj("prove", "--kantor", crossed, status=1)
 
 
-def test_the_check_warns_of_a_shadowed_branch_and_an_unclear_result(pbj, tmp_path):
+def test_the_check_warns_of_a_shadowed_branch_and_fails_for_an_unclear_result(pbj, tmp_path):
     branches = "pilih: pertama, cabang: [{nilai: b, jika: x <= q}, {nilai: a, jika: x <= p}, "
     branches += "{nilai: c, jika: selain itu, hasil: {dpp: x kali 100 dibagi (100 + 11%)}}]"
-    printed = pbj("check", "--kantor", write_small_office(tmp_path / "kantor", BANDS % branches))
+    printed = pbj("check", "--kantor", write_small_office(tmp_path / "kantor", BANDS % branches), status=2)
     assert "cabang `d-a` tidak pernah berlaku" in printed
     assert printed.count("tidak pernah berlaku") == 1
     assert printed.count("hasil `dpp` dari `d-c` tidak jelas") == 1
@@ -123,7 +123,7 @@ def test_no_shipped_rule_or_check_is_unclear(law, tmp_path, monkeypatch):
     checks = reading.read_checks(regulation, SHIPPED.fields, SHIPPED.definitions)  # not through the cache
     assert checks.findings
     assert dict(regulation.unclear) == {}
-    assert dict(checks.unclear) == {}
+    assert checks.unclear == ()
 
 
 @pytest.mark.parametrize("write", [write_shipped_office, write_small_office])

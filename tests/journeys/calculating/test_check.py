@@ -61,7 +61,7 @@ def test_the_check_names_each_fault_and_nothing_that_is_right(faulty, capsys):
     for words in (
         "`isian.tagihan.ongkso` di bawah `dari` bukan isian naskah itu",
         "`isian.tagihan.ganda` di bawah `dari` dihitung oleh naskah",
-        "rumus `turunan.akhir` melewati Sabtu dan Minggu, tetapi tidak hari libur",
+        "rumus `akhir` melewati Sabtu dan Minggu, tetapi tidak hari libur",
         "titik dalam `150.000` dibaca sebagai tanda desimal",
         "titik dalam `10.000` dibaca sebagai tanda desimal",
     ):

@@ -1,12 +1,16 @@
 """A doubt about a calculation reaches the letter that prints it, and the package's page."""
 
+from decimal import Decimal
+from functools import partial
+
 import pytest
 
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from tests.app.packages_in_work import WHO
-from tests.journeys.calculating.offices import connect_owner, write_small_office
+from tests.documents.reading_word import whole_text
+from tests.journeys.calculating.offices import connect_owner, replace_text, write_small_office
 
 RULES = """parameter: [{id: tarif_pajak, tipe: persen, nilai: "1,5"}]
 fakta:
@@ -38,8 +42,6 @@ def claim(litres):
     ("tax", "litres", "words"),
     [
         (CLEAR, "-3", "kurang dari nol"),
-        ("bruto kali tarif_pajak dibagi 100", "12,5", "sudah berarti perseratus"),
-        ('"bruto kali tarif_pajak kali 0,01"', "12,5", "sudah berarti perseratus"),
         (CLEAR, "12,5", ""),
     ],
 )
@@ -60,3 +62,33 @@ def test_a_percentage_is_no_number_of_litres(tmp_path):
     assert engine.read(claim("12,5 liter")).fakta == engine.read(claim("12,5")).fakta
     with pytest.raises(InputError, match="persentase"):
         engine.read(claim("12,5%"))
+
+
+@pytest.mark.parametrize("tax", ["bruto kali tarif_pajak dibagi 100", '"bruto kali tarif_pajak kali 0,01"'])
+def test_an_unclear_expression_is_refused_on_every_route(tmp_path, pbj, tax):
+    folder = write_office(tmp_path, tax)
+    office = Office.open(folder)
+    routes = [office.evaluate, office.render, office.engine.evaluate, partial(office.decide, "klaim")]
+    for route in (*routes, partial(Desk.open(folder).begin, who=WHO)):
+        with pytest.raises(InputError, match="sudah berarti perseratus") as refusal:
+            route(claim("12,5"))
+        assert [problem.kode for problem in refusal.value.problems] == ["hitungan-tidak-jelas"]
+    assert "a.yaml:12" in pbj("check", "--kantor", folder, status=2)
+
+
+def test_a_package_that_pinned_one_keeps_its_value_and_its_letter_waits_for_newer_rules(tmp_path):
+    folder = write_office(tmp_path, "bruto kali tarif_pajak dibagi 100")
+    desk = Desk.open(folder)
+    number = desk.begin(claim(None) | {"isian": {"klaim": {"tanggal": "2026-10-05"}}}, WHO).id
+    package = desk.answer(number, WHO, "liter", 1000)
+    assert package.result.keputusan[0].hasil == {"pajak": Decimal("1942.50")}
+    with pytest.raises(InputError, match="aturan terbaru"):
+        desk.issue(number, WHO, "klaim")
+
+    replace_text(folder / "aturan/a.yaml", "bruto kali tarif_pajak dibagi 100", CLEAR)
+    desk = Desk.open(folder)
+    with pytest.raises(InputError, match="aturan terbaru"):
+        desk.issue(number, WHO, "klaim")
+    desk.move_rules(number, WHO, "Hitungannya diperbaiki")
+    desk.issue(number, WHO, "klaim")
+    assert "Rp194.250" in whole_text(desk.download(number, "klaim"))

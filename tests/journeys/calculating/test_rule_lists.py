@@ -8,7 +8,14 @@ import yaml
 from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from tests.documents.reading_word import whole_text
-from tests.journeys.calculating.offices import WHO, open_desk, read_paper, write_files, write_small_office
+from tests.journeys.calculating.offices import (
+    WHO,
+    connect_owner,
+    open_desk,
+    read_paper,
+    write_files,
+    write_small_office,
+)
 
 RULES = """koleksi:
   - id: syarat.lampiran
@@ -89,9 +96,14 @@ def test_what_only_the_letter_reads_is_asked_for(folder):
 
 
 def test_a_package_answers_them_and_prints_the_same(folder):
-    package = open_desk(folder).begin(build_permit(loket="A", limbah=True), WHO)
-    (paper,) = package.prepared.render(["izin"])
-    assert "NPWP 0; Jaminan 3; DLH untuk Gudang" in whole_text(paper.content)
+    desk = open_desk(folder)
+    number = desk.begin(build_permit(), WHO).id
+    desk.answer(number, WHO, "loket", "A")
+    desk.answer(number, WHO, "limbah", True)
+    assert "NPWP 0; Jaminan 3; DLH untuk Gudang" in whole_text(desk.download(number, "izin"))
+    client = connect_owner(desk)
+    assert "nama “Jaminan”, poin 3: karena" in client.get(f"/paket/{number}").text
+    assert client.get(f"/paket/{number}/naskah/izin").status_code == 200
 
 
 def test_the_tools_tell_the_rows(folder, pbj, tmp_path):
@@ -100,6 +112,7 @@ def test_the_tools_tell_the_rows(folder, pbj, tmp_path):
     explained = pbj("explain", file, "--kantor", folder)
     assert "nama “Jaminan”, poin 3: karena" in explained
     assert "nama “NPWP”, poin 0: selalu" in explained
+    assert "Tembusan memuat kepada “DLH untuk" in explained
     result = json.loads(pbj("run", file, "--json", "--kantor", folder))
     assert result["keputusan"][0]["hasil"] == {"kepada": "Kepala Dinas PU"}
     assert "Tidak ada kesalahan" in pbj("check", "--kantor", folder)

@@ -1,6 +1,7 @@
 """Small procedures that calculate, and cases for them."""
 
 import yaml
+from attrs import evolve
 
 from pbj_rules import Engine, Office
 from tests.engine.regulation.amendments.authoring import write_rules
@@ -103,3 +104,8 @@ def get_results(result):
 
 def list_awaited(result):
     return [awaited.fakta for awaited in result.menunggu]
+
+
+def pin(engine):
+    """Return an engine as a stored package has it: an unclear expression gives its value, with a warning."""
+    return evolve(engine, keeps_unclear=True)

@@ -1,11 +1,11 @@
-"""Rules that 0.10.0 got wrong in silence keep their value and warn. Their clear spelling gives the right value."""
+"""An unclear rule is refused, and keeps its value for a stored package. Its clear spelling gives the right value."""
 
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
-from pbj_rules import Engine
+from pbj_rules import Engine, InputError
 from tests.engine.evaluation.calculating.procedures import (
     build_branches,
     build_case,
@@ -16,6 +16,7 @@ from tests.engine.evaluation.calculating.procedures import (
     load_engines,
     load_procedure,
     open_office,
+    pin,
 )
 from tests.engine.regulation.amendments.authoring import write_rules
 
@@ -45,7 +46,15 @@ def load(tmp_path):
 
 def evaluate(engine, **parts):
     (sop,) = engine.regulation.sop
-    return engine.evaluate(build_case(sop, tanggal="2027-01-04", **parts))
+    case = build_case(sop, tanggal="2027-01-04", **parts)
+    stored = pin(engine).evaluate(case)
+    if unclear := [warning for warning in stored.peringatan if "tidak jelas" in warning]:
+        with pytest.raises(InputError) as refusal:
+            engine.evaluate(case)
+        assert [problem.message for problem in refusal.value.problems] == unclear
+    else:
+        assert engine.evaluate(case) == stored
+    return stored
 
 
 def get_outcome(result):
@@ -57,7 +66,7 @@ def find_doubt(result, name):
     return doubt
 
 
-def test_a_percentage_beside_a_plain_number_warns(load):
+def test_a_percentage_beside_a_plain_number_is_unclear(load):
     result = evaluate(load("1-persen"), fakta={"bruto": 111_000_000, "capaian": 5})
     assert get_outcome(result) == "dibayar"
     assert get_results(result) == {"sebelum_ppn": Decimal("110878034.16")}
@@ -73,7 +82,7 @@ def test_percentages_that_are_spelled_as_advised_give_the_price_before_tax(load)
     assert result.peringatan == ()
 
 
-def test_arithmetic_after_a_filter_warns_with_both_readings(load):
+def test_arithmetic_after_a_filter_is_refused_with_both_readings(load):
     result = evaluate(load("2-dengan"), nota=BILL)
     assert get_results(result) == {"dipungut": 3_500_000}
     written = "jumlah b.harga untuk setiap b dalam nota.butir dengan b.harga > Rp2.000.000 kali 11%"
@@ -84,7 +93,7 @@ def test_arithmetic_after_a_filter_warns_with_both_readings(load):
         assert clear.peringatan == ()
 
 
-def test_calendar_days_beside_working_days_and_an_unknown_unit_warn(load):
+def test_calendar_days_beside_working_days_and_an_unknown_unit_are_unclear(load):
     result = evaluate(load("3-hari"), fakta={"diterima": "2027-01-04", "dijawab": "2027-01-18"})
     assert get_outcome(result) == "terlambat"
     assert get_results(result)["batas_jawab"] == "2027-01-19"

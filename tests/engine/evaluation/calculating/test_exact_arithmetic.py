@@ -15,6 +15,7 @@ from tests.engine.evaluation.calculating.procedures import (
     declare,
     get_results,
     list_awaited,
+    pin,
     write_procedure,
 )
 from tests.engine.evaluation.calculating.random_expressions import PERCENT, Drawer, NoValueError, compute_value
@@ -102,9 +103,9 @@ def test_random_expressions_equal_exact_fractions(seed, tmp_path):
     in_order = write_procedure(tmp_path / "urut", parameter=PARAMETERS, fakta=facts, sop=sops)
     random.shuffle(facts)
     shuffled = write_procedure(tmp_path / "acak", parameter=PARAMETERS, fakta=facts, sop=sops)
-    plain = Engine.from_directory(in_order, evaluator="plain")
-    shuffled_plain = Engine.from_directory(shuffled, evaluator="plain")
-    shuffled_durable = Engine.from_directory(shuffled, evaluator="durable")
+    plain = pin(Engine.from_directory(in_order, evaluator="plain"))  # some drawn sums mix units
+    shuffled_plain = pin(Engine.from_directory(shuffled, evaluator="plain"))
+    shuffled_durable = pin(Engine.from_directory(shuffled, evaluator="durable"))
 
     waited = Counter()
     for sop, chain in chains.items():
@@ -118,7 +119,7 @@ def test_random_expressions_equal_exact_fractions(seed, tmp_path):
             assert get_results(result) == expected, (texts, values)
             assert get_results(plain.evaluate(case)) == expected, (texts, values)
             for value in (get_results(result) or {}).values():
-                assert type(value) is (int if Fraction(value).denominator == 1 else Decimal)
+                assert isinstance(value, int if Fraction(value).denominator == 1 else Decimal)
             waited[expected is None] += 1
     assert min(waited[True], waited[False]) > CHAINS * CASES // 5
 

@@ -117,7 +117,7 @@ def test_random_signed_expressions_equal_exact_fractions(seed, tmp_path):
             assert outcome == ("benar" if expected[chain[2][0]] >= 0 else "keliru"), (texts, answers, rows)
             outcomes[outcome] += 1
             for value in get_results(result).values():
-                assert type(value) is (int if Fraction(value).denominator == 1 else Decimal)
+                assert isinstance(value, int if Fraction(value).denominator == 1 else Decimal)
     assert min(outcomes["benar"], outcomes["keliru"]) > CHAINS * CASES // 20
 
 

@@ -1,9 +1,11 @@
 """An expression whose units fit is never called unclear. With one unit broken it always is."""
 
+from decimal import Decimal
 from random import Random
 
 import pytest
 
+from pbj_rules import InputError
 from tests.engine.evaluation.calculating.procedures import (
     ITEMS,
     build_branches,
@@ -14,6 +16,7 @@ from tests.engine.evaluation.calculating.procedures import (
     get_results,
     load_procedure,
     open_office,
+    pin,
 )
 
 SEEDS = [1, *[pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 11)]]
@@ -144,7 +147,7 @@ def test_a_rule_is_unclear_exactly_if_a_unit_is_broken(seed, tmp_path):
 
     wrong = []
     for sop, (text, is_broken) in written.items():
-        result = engine.evaluate(build_filled_case(sop))
+        result = pin(engine).evaluate(build_filled_case(sop))
         assert result.status == "selesai", text
         if bool(list_doubts(result)) != is_broken:
             wrong.append((text, list_doubts(result)))
@@ -162,7 +165,9 @@ def test_an_own_check_is_unclear_exactly_if_a_unit_is_broken(seed, tmp_path):
         checks.append(build_check(f"rusak-{len(checks)}", broken))
     reading_all = build_sop("hitung", {"x": "berlalu"} | {unit: f"t_{unit}" for unit in UNITS})
     office = open_office(tmp_path, pemeriksaan=checks, sop=[reading_all], **declare_names())
-    doubts = " ".join(list_doubts(office.evaluate(build_filled_case("hitung"))))
+    with pytest.raises(InputError) as refusal:
+        office.evaluate(build_filled_case("hitung"))
+    doubts = str(refusal.value)
     wrong = []
     for check in checks:
         if (f"`{check['id']}`" in doubts) != check["id"].startswith("rusak"):
@@ -182,7 +187,7 @@ def test_an_unknown_unit_stays_unclear_through_a_calculated_fact(tmp_path):
     parameters = [declare("masa", "hari") | {"nilai": 10, "satuan": "HK"}]
     sops = [build_sop("hitung", {"x": "tanggal + lama hari"})]
     engine = load_procedure(tmp_path, parameter=parameters, fakta=[declare("lama", "hari", "masa + 2")], sop=sops)
-    assert len(list_doubts(engine.evaluate(build_case()))) == 1
+    assert len(list_doubts(pin(engine).evaluate(build_case()))) == 1
 
 
 def test_days_between_dates_count_working_days_beside_a_period_in_those(tmp_path):
@@ -206,3 +211,90 @@ def test_a_factor_and_a_ratio_beside_a_percentage_are_clear(tmp_path):
     result = engine.evaluate(build_filled_case("hitung"))
     assert result.status == "selesai"
     assert list_doubts(result) == []
+
+
+MIXED = {
+    "harga kali ppn dibagi 111": "dibagi 111%",
+    "harga kali ppn dibagi 1200": "dibagi 12",
+    "harga kali ppn dibagi 100": "100%",
+    "harga kali 100 dibagi (100 + ppn)": "100%",
+    "harga kali ppn dibagi (100 + ppn)": "100%",
+    "harga kali (100 + ppn) dibagi 100": "100%",
+    "30% kali tkdn + 70% kali volume": "tipe: persen",
+    "Rp27.750.000 dibagi harga kali 100%": "kali 100`",
+    "(hari kalender dari awal sampai akhir) dikurangi masa": "hari kerja dari",
+    "awal + pelihara kali 2 hari": "`bulan`",
+    "awal + pelihara hari": "`bulan`",
+    "tkdn >= 25": "25%",
+    "muatan > batas": "satuan:",
+    "muatan + batas": "satuan:",
+    "hari_pelihara": "memberi bulan",
+    "bulan_berlalu": "padahal satuannya bulan",
+    "lima": "dibagi 100",
+    "porsi_persen": "hapus `kali 100`",
+}
+PLAIN = {
+    "harga kali ppn dibagi 111%": 11_000_000,
+    "10% dari harga dikurangi Rp11.000.000": 100_000,
+    "1 dikurangi tkdn": Decimal("0.6"),
+    "100% dikurangi tkdn": 60,
+    "hari kalender dari awal sampai akhir": 20,
+    "bagian": 40_000_000,
+    "bagian_atas": 11_000_000,
+}
+
+
+@pytest.fixture(scope="module")
+def reported(tmp_path_factory):
+    """Return a function that gives the result of one of the expressions above."""
+    parameters = [
+        declare("ppn", "persen") | {"nilai": 11},
+        declare("masa", "hari") | {"nilai": 10, "satuan": "hari kerja"},
+        declare("pelihara", "jumlah") | {"nilai": 6, "satuan": "bulan"},
+        declare("muatan", "jumlah") | {"nilai": 500, "satuan": "kg"},
+        declare("batas", "jumlah") | {"nilai": 2, "satuan": "ton"},
+    ]
+    facts = [
+        *(declare(name, "tanggal") for name in ("awal", "akhir")),
+        declare("harga", "rupiah"),
+        declare("tkdn", "persen"),
+        declare("volume", "bilangan"),
+        declare("hari_pelihara", "hari", "pelihara"),
+        declare("bulan_berlalu", "jumlah", "hari dari awal sampai akhir") | {"satuan": "bulan"},
+        declare("lima", "persen", "5"),
+        declare("porsi_persen", "persen", "Rp11 dibagi harga kali 100"),
+        declare("sepertiga", "bilangan", "4 dibagi 12"),
+        declare("sebelas", "bilangan", "11 dibagi 12"),
+        declare("bagian", "rupiah", "Rp120.000.000 kali sepertiga", "ke-bawah"),
+        declare("bagian_atas", "rupiah", "Rp12.000.000 kali sebelas", "ke-atas"),
+    ]
+    texts = [*MIXED, *PLAIN]
+    sops = [build_sop(f"s{number}", {"x": text}) for number, text in enumerate(texts)]
+    engine = load_procedure(tmp_path_factory.mktemp("satuan"), parameter=parameters, fakta=facts, sop=sops)
+    answers = {"harga": 111_000_000, "awal": "2026-09-01", "akhir": "2026-09-21", "tkdn": 40, "volume": "2,5"}
+    return lambda text: get_results(engine.evaluate(build_case(f"s{texts.index(text)}", fakta=answers)))["x"]
+
+
+@pytest.mark.parametrize(("text", "advice"), MIXED.items())
+def test_a_reported_expression_is_refused_with_its_clear_spelling(reported, text, advice):
+    with pytest.raises(InputError, match="tidak jelas") as refusal:
+        reported(text)
+    assert advice in str(refusal.value)
+
+
+@pytest.mark.parametrize(("text", "value"), PLAIN.items())
+def test_an_expression_with_one_reading_gives_it(reported, text, value):
+    assert reported(text) == value
+
+
+@pytest.mark.parametrize(
+    "condition", ["harga dibagi pagu < 80", "pagu > masa", "pagu > harga + 10%", "harga kali ppn dibagi 111 > pagu"]
+)
+def test_a_reported_check_is_refused(tmp_path, condition):
+    parameters = [declare("ppn", "persen") | {"nilai": 11}, declare("masa", "hari") | {"nilai": 10}]
+    facts = [declare("harga", "rupiah"), declare("pagu", "rupiah")]
+    rules = {"parameter": parameters, "fakta": facts, "sop": [build_sop("hitung", {"x": "harga + pagu"})]}
+    office = open_office(tmp_path, pemeriksaan=[build_check("uji", condition)], **rules)
+    with pytest.raises(InputError, match="pemeriksaan `uji` tidak jelas") as refusal:
+        office.evaluate(build_case(fakta={"harga": 95_000_000, "pagu": 100_000_000}))
+    assert "tipe: persen" not in str(refusal.value)
