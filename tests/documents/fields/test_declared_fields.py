@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from pbj_rules.documents.fields.checks import unknown_names
 from pbj_rules.documents.fields.loading import read_fields
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.regulation.library import shipped_regulations
@@ -19,6 +20,7 @@ def common(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     # The entries of the shipped fields and rules do not belong in this cache.
     read_fields(SHIPPED.place)
     list(shipped_regulations().values())
+    unknown_names(SHIPPED.fields)
     monkeypatch.setenv("PBJ_CACHE", str(tmp_path / "tembolok"))
     shutil.copytree(SHIPPED.place, tmp_path / "kantor")
     return tmp_path / "kantor" / "isian.yaml"
