@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
+from decimal import Decimal
 from functools import lru_cache
 from operator import ge, gt, le, lt
 from typing import Any, Final
@@ -139,9 +140,11 @@ class Condition:
             return True
         text = ("ya" if value else "tidak") if isinstance(value, bool) else str(value).casefold()
         spaced = _space_words(text) if self.words else ""
+        with_comma = text.replace(".", ",") if isinstance(value, Decimal) else text
         return (
-            (not self.one_of or text in self._folded)
+            (not self.one_of or text in self._folded or with_comma in self._folded)
             and text not in self._excluded
+            and with_comma not in self._excluded
             and (not self.words or self._phrases.search(spaced) is not None)
             and (not self.prefixes or any(code.startswith(self._prefixes) for code in _list_codes(text)))
         )

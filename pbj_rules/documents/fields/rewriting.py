@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from ruamel.yaml.comments import CommentedSeq
+from ruamel.yaml.comments import CommentedMap, CommentedSeq
+from ruamel.yaml.tokens import CommentToken
 
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.formulas.expressions import ExpressionFormula
 from pbj_rules.documents.fields.formulas.older import OLDER_FORMULAS
-from pbj_rules.inputs.migrations.plan import Plan, drop_keys
+from pbj_rules.inputs.migrations.plan import Plan
 
 __all__ = ["plan_expressions"]
 
@@ -59,12 +60,30 @@ def _list_older(node: Any) -> Iterator[tuple[str, Any, str]]:
 
 
 def _replace_formula(entry: Any, way: str, keys: dict[str, Any]) -> None:
-    older = entry[way]
-    if older and not older.fa.flow_style():  # the comment on whatever comes next hangs on its last key
-        entry.ca.items[way] = older.ca.items.get(list(older)[-1])
+    """Put the new keys in place of the older one. The last of them gets every comment that stood with it."""
+    comments = [*_list_comments(entry.ca.items.pop(way, ())), *_list_comments(entry[way])]
     for key, value in keys.items():
         if isinstance(value, list):
             value = CommentedSeq(value)
             value.fa.set_flow_style()
         entry.insert(list(entry).index(way), key, value)
-    drop_keys(entry, way)
+    del entry[way]
+    if comments and not entry.fa.flow_style():
+        first, *others = {id(comment): comment for comment in comments}.values()
+        for comment in others:
+            is_on_own_line = comment.value.startswith("\n")  # it then has its indent
+            first.value += comment.value[1:] if is_on_own_line else " " * entry.lc.col + comment.value
+        entry.ca.items[list(keys)[-1]] = [None, None, first, None]
+
+
+def _list_comments(node: Any) -> Iterator[CommentToken]:
+    """Yield the comments in and after a part of a file, in their order."""
+    if isinstance(node, CommentToken):
+        yield node
+    elif isinstance(node, CommentedMap | CommentedSeq):
+        yield from _list_comments(node.ca.comment)
+        for key in node if isinstance(node, CommentedMap) else range(len(node)):
+            yield from _list_comments([node[key], node.ca.items.get(key)])
+    elif isinstance(node, list):
+        for child in node:
+            yield from _list_comments(child)

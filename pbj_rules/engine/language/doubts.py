@@ -43,7 +43,7 @@ from pbj_rules.engine.language.tree import (
     list_operands,
     symbols_of,
 )
-from pbj_rules.engine.language.units import DAY_UNITS, HUNDRED, NUMBERS, is_days, is_number, is_whole
+from pbj_rules.engine.language.units import DAY_UNITS, HUNDRED, NUMBERS, ONE_PERCENT, is_days, is_number, is_whole
 
 __all__ = ["find_doubt", "find_mixed_units"]
 
@@ -253,7 +253,7 @@ def _may_be_rate(share: Expression, number: int | Decimal, rates: Mapping[str, A
 
 
 def _is_one_percent(factor: Expression) -> bool:
-    return (factor.part if isinstance(factor, Divisor) else factor) == Literal(_HUNDREDTH, Type(Kind.SHARE))
+    return (factor.part if isinstance(factor, Divisor) else factor) == ONE_PERCENT
 
 
 def _holds_percentage(factor: Expression) -> bool:

@@ -27,6 +27,7 @@ __all__ = [
     "DAY_UNITS",
     "HUNDRED",
     "NUMBERS",
+    "ONE_PERCENT",
     "count_rupiah",
     "infer_fact_type",
     "infer_part_type",
@@ -40,6 +41,7 @@ __all__ = [
 NUMBERS: Final = frozenset({*NUMBER_KINDS, Kind.AMOUNT})
 DAY_UNITS: Final = (WORKING_DAYS, CALENDAR_DAYS, PLAIN_DAYS)  # where they meet, the first of these counts
 HUNDRED: Final = 100  # multiplying by it turns a percentage or a ratio into a plain number
+ONE_PERCENT: Final = Literal(Decimal("0.01"), Type(Kind.SHARE))  # dividing by it does so too
 _RATIO: Final = Type(Kind.NUMBER, unit=RATIO)
 
 

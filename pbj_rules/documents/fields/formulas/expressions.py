@@ -17,8 +17,19 @@ from pbj_rules.documents.fields.formulas.operands import CALENDAR, MAKE_BLANK, V
 from pbj_rules.documents.fields.meanings import ANYTHING, Meaning, Value
 from pbj_rules.engine.language.computing import CompiledExpression
 from pbj_rules.engine.language.rows import Row
-from pbj_rules.engine.language.statements import AddMonths, DaysBetween, Elements, Holiday, Product
-from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_kind, list_nodes, symbols_of
+from pbj_rules.engine.language.statements import AddMonths, DaysBetween, Divisor, Elements, Holiday, Product
+from pbj_rules.engine.language.tree import (
+    AddDays,
+    Kind,
+    Literal,
+    Source,
+    Symbol,
+    Type,
+    get_kind,
+    list_nodes,
+    symbols_of,
+)
+from pbj_rules.engine.language.units import ONE_PERCENT
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import shapes
 from pbj_rules.inputs.declarations import Position, key, locate
@@ -133,6 +144,13 @@ class ExpressionFormula(Formula):
         return any(isinstance(part, Product) for part in list_nodes(self.tree))
 
     @cached_property
+    def _only_converts(self) -> bool:
+        """Whether it multiplies by nothing but `kali Rp1` and `dibagi 1%`, so that it is still a sum."""
+        products = [part for part in list_nodes(self.tree) if isinstance(part, Product)]
+        conversions = (Literal(1, Type(Kind.RUPIAH)), Divisor(ONE_PERCENT, ONE_PERCENT.type))
+        return all(factor in conversions for product in products for factor in product.parts[1:])
+
+    @cached_property
     def _compiled(self) -> CompiledExpression:
         return self._compile(None)
 
@@ -156,6 +174,8 @@ class ExpressionFormula(Formula):
             if self.whole_like:
                 self._has_sen(known)  # the result rests on those values, whatever it is
             return value
+        if self.places == MAX_PLACES and self._only_converts:
+            return value if isinstance(value, Decimal) and value != int(value) else round_for_show(value)
         if self.places is not None:
             return _round_padded(value, self.places)
         if self.whole_like:

@@ -19,9 +19,9 @@ from pbj_rules.engine.language.computing import (
 )
 from pbj_rules.engine.language.statements import Divisor, Expression, Extreme, Product, Statement
 from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Present, Source, Symbol
-from pbj_rules.engine.language.units import NUMBERS
+from pbj_rules.engine.language.units import NUMBERS, ONE_PERCENT
 from pbj_rules.runtime.records import frozen
-from pbj_rules.values.quotients import get_exact
+from pbj_rules.values.quotients import get_exact, round_for_show
 
 __all__ = ["FormulaRun", "PaperCompiler"]
 
@@ -78,8 +78,7 @@ class PaperCompiler(Compiler):
             case Extreme():
                 return self._compile_extreme(tree, self._compile_optional)
             case AddDays(day, days, working):
-                add = self.add_working_days if working else self.add_calendar_days
-                return self.apply(lambda first, number: add(first, int(number)), day, days)
+                return self.apply(self.add_working_days if working else self.add_calendar_days, day, days)
         return super().expression(tree)
 
     def combine(self, operands: list[CompiledExpression], function: Callable[..., Any]) -> CompiledExpression:
@@ -107,12 +106,16 @@ class PaperCompiler(Compiler):
 
         return read_or_default
 
+    def add_calendar_days(self, day: date, number: Any) -> date | None:
+        """Part of a day counts for nothing."""
+        return super().add_calendar_days(day, int(number))
+
     def add_working_days(self, day: date, number: Any) -> date | None:
         """Count in a year of unknown holidays too, about which a final paper asks."""
         if self.counts_holidays and number:
-            weeks, weekday = divmod(min(day.weekday(), _FRIDAY) + number, _FRIDAY + 1)
+            weeks, weekday = divmod(min(day.weekday(), _FRIDAY) + int(number), _FRIDAY + 1)
             return self.add_calendar_days(day, 7 * weeks + weekday - day.weekday())
-        return self.calendar().after(day, number, working=True) if abs(number) <= MAX_WORKING_DAYS else None
+        return self.calendar().after(day, int(number), working=True) if abs(number) <= MAX_WORKING_DAYS else None
 
     def _compile_optional(self, tree: Expression) -> CompiledExpression:
         """Compile a value that may be a name which is left out."""
@@ -174,7 +177,7 @@ class PaperCompiler(Compiler):
             read_first = self._compile_extreme(first, compile_part, _find_floor(tree))
         else:
             read_first = compile_part(first)
-        read_second = self._compile_optional(second) if isinstance(second, Symbol | Literal) else compile_part(second)
+        read_second = self._compile_stated(second) or compile_part(second)
 
         def compute(run: Any) -> Any:
             value = read_first(run)
@@ -189,6 +192,16 @@ class PaperCompiler(Compiler):
             return value if limit is _LEFT_OUT else choose(value, limit)
 
         return compute
+
+    def _compile_stated(self, limit: Expression) -> CompiledExpression | None:
+        """Compile a limit that is not rounded, as it is only a value or `rate dibagi 1%`; None for any other."""
+        match limit:
+            case Symbol() | Literal():
+                return self._compile_optional(limit)
+            case Product((Symbol() as rate, Divisor(percent))) if percent == ONE_PERCENT:
+                read = self._compile_optional(rate)
+                return lambda run: share if (share := read(run)) in (None, _LEFT_OUT) else round_for_show(share * 100)
+        return None
 
     def _compile_limited(self, tree: Expression) -> CompiledExpression:
         return self._add_rounding(self._compile_optional(tree))

@@ -20,10 +20,19 @@ __all__ = ["OLDER_FORMULAS", "OlderFormula"]
 
 @frozen(kw_only=True)
 class OlderFormula(Formula):
-    """It has no value of its own. ``split_number``: a decimal such as `1,5` that one of its lists reads as two."""
+    """It has no value of its own. ``split_number``: a decimal such as `1,5` that one of its lists reads as two.
 
+    ``quantities``: those of its names whose values are texts such as `2,5 m3`.
+    """
+
+    quantities: tuple[str, ...] = ()
     written_at: Position = locate("")
     split_number: str = beside(lambda node, _: _find_in_lists(node))
+
+    @property
+    def splits_divisor(self) -> bool:
+        """Whether ``split_number`` stands among its divisors."""
+        return False
 
     def translate(self, types: Mapping[str, Type]) -> dict[str, Any]:
         """Return the keys of the formula that replaces it. ``types``: those of the names that it reads."""
@@ -43,6 +52,10 @@ class Calculated(OlderFormula):
     at_most: Term | None = key(TERM, default=None, name="paling_banyak", looks_at="bilangan")
     at_least: Term | None = key(TERM, default=None, name="paling_sedikit", looks_at="bilangan")
 
+    @property
+    def splits_divisor(self) -> bool:
+        return self.split_number in ",".join(map(str, self.over))
+
     def translate(self, types: Mapping[str, Type]) -> dict[str, Any]:
         text, is_rupiah = self._spell_value(types)
         keys = self._list_rounding(is_rupiah)
@@ -56,7 +69,7 @@ class Calculated(OlderFormula):
             keys = {"pembulatan": "terdekat"}
         if not (self.times or self.over) and "kali Rp1" in text:
             keys["desimal"] = MAX_PLACES
-        if self.over and not any(isinstance(term, int) and term > 0 for term in self.over):
+        if self.over and not all(isinstance(term, int) and term > 0 for term in self.over):
             keys["bila_pembagi_nol"] = 0
         return {"nilai": text, **keys}
 
@@ -88,7 +101,8 @@ class Calculated(OlderFormula):
             return {"desimal": self.places}
         if not self.over:
             return {} if is_rupiah else {"desimal": 2}
-        names = [term for term in (*self.plus, *self.minus, *self.over, *self.sen) if isinstance(term, str)]
+        names = [term for term in (*self.plus, *self.minus, *self.over) if isinstance(term, str)]
+        names += [name for name in self.sen if name not in self.quantities]
         return {"bulat_seperti": list(dict.fromkeys(names))} if names else {"desimal": 0}
 
 

@@ -68,6 +68,8 @@ def translate_formula(
     """
     kinds = {use.name: use.kind for use in older.uses()}
     types = {read: _find_type(meaning_at(names, read)) for read in kinds}
+    quantities = [read for read in kinds if getattr(meaning_at(names, read), "kind", "") == "ukuran"]
+    older = evolve(older, quantities=tuple(quantities))
     formula = None
     with suppress(ConditionError):
         formula = parse_formula(_read_translation(older, types), name, names, rates)
@@ -79,9 +81,10 @@ def translate_formula(
         result = older.gives if older.gives.kind == "tanggal" else Value("bilangan", type=_ANY_NUMBER)
         formula = evolve(formula, text="", tree=tree, result=result)
     if older.split_number:
+        word = "dibagi" if older.splits_divisor else "kali"
         doubt = (
             f"`{older.split_number}` dalam daftar dibaca sebagai dua bilangan; untuk dua beri spasi sesudah koma, "
-            f'dan untuk satu tulis rumusnya sebagai hitungan, mis. `nilai: "harga kali {older.split_number}"`'
+            f'dan untuk satu tulis rumusnya sebagai hitungan, mis. `nilai: "harga {word} {older.split_number}"`'
         )
         return evolve(formula, text="", fault=describe_unclear(f"rumus `{name}`", doubt, older.written_at))
     if formula.fault is not None:  # its advice is about a spelling that its author has not seen

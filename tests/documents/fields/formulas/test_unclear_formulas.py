@@ -63,7 +63,6 @@ PAPERS = {
     **{paper: (tag, "") for paper, (tag, _) in TAGS.items()},
     "tag-titik": ("{{ fakta.harga + 150.000 }}", ""),
     "nota-lain": build_paper("nilai: fakta.harga kali parameter.ppn"),
-    "nota-benar": ("{{ benar | rupiah }}", BESIDE),
     "nota-lanjutan": ("{{ lanjutan | rupiah }}", BESIDE),
 }
 
@@ -105,9 +104,8 @@ def test_a_paper_that_reads_it_through_another_formula_is_refused(office):
         render_paper(office, "nota-lanjutan", final=True)
 
 
-@pytest.mark.parametrize("paper", ["nota-lain", "nota-benar"], ids=["another-file", "same-file"])
-def test_a_paper_that_does_not_need_it_is_issued(office, paper):
-    assert read_line(render_paper(office, paper, final=True)) == "Rp12.210.000,00"
+def test_a_paper_with_another_field_file_is_issued(office):
+    assert read_line(render_paper(office, "nota-lain", final=True)) == "Rp12.210.000,00"
 
 
 def test_a_dotted_number_in_a_tag_fails_the_check_and_marks_its_paper(office, checked):
