@@ -13,6 +13,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.answers import AnswerCounter
+from pbj_rules.engine.evaluation.printed_facts import restore_rows
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.vocabulary import Anomaly
@@ -160,4 +161,6 @@ def _list_grounds(paper: Production, package: Package) -> tuple[object, ...]:
     if not package.regulation.calculates:
         return (concluded.decisions,)
     calculated = [concluded.facts.get(name) for name in package.regulation.list_calculated()]
+    for name, listed in package.regulation.rule_lists.items():
+        calculated.append(restore_rows(name, list(listed.kolom), concluded.facts))
     return concluded.decisions, concluded.outcomes, calculated

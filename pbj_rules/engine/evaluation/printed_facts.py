@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from pbj_rules.engine.language.tree import Kind, Source, Symbol
@@ -15,7 +15,7 @@ from pbj_rules.engine.regulation.tables import Row
 if TYPE_CHECKING:
     from pbj_rules.engine.language.statements import Calculation
 
-__all__ = ["Printed", "PrintedFacts", "flatten_rows", "list_printed", "list_printed_off_row"]
+__all__ = ["Printed", "PrintedFacts", "flatten_rows", "list_printed", "list_printed_off_row", "restore_rows"]
 
 # By paper: the facts and lists of rules that its template reads, each with whether it always does.
 PrintedFacts: TypeAlias = "Mapping[str, Mapping[str, bool]]"
@@ -87,6 +87,14 @@ def flatten_rows(name: str, rows: Iterable[Mapping[str, Any]]) -> dict[str, Any]
         premises[name] = number
         premises |= {f"{name}[{number}].{column}": value for column, value in row.items() if column != "ke"}
     return premises
+
+
+def restore_rows(name: str, columns: Sequence[str], premises: Mapping[str, Any]) -> list[dict[str, Any]] | None:
+    """Return the list that `flatten_rows` put among some premises; None if they lack it."""
+    if name not in premises:
+        return None
+    numbers = range(1, premises[name] + 1)
+    return [{column: premises.get(f"{name}[{number}].{column}") for column in columns} for number in numbers]
 
 
 def _list_earlier_decisions(regulation: Regulation, row: Row) -> list[Decision]:

@@ -191,7 +191,7 @@ class Step:
         return Outcome(leg, (), target, visit, status, caller, moving.following, rule.branch, moving.decided)
 
     def _match_calculating(
-        self, values: Values, collections: Collections, caller: str, status: str
+        self, values: dict[str, Any], collections: Collections, caller: str, status: str
     ) -> tuple[_Plan, Values, list[_Candidate]]:
         """Match, and again without each fact that has no usable value. An answer may stand in; else its readers wait.
 
@@ -206,12 +206,26 @@ class Step:
             derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
             if None in derived.values():
                 unknown += [name for name, value in derived.items() if value is None]
+                self._drop_stated_totals(values, derived, collections)
                 continue
             firing = _list_firing(plan, holding, caller, status)
             negative = "" if firing else self._find_untaken_negative({**values, **derived}, derived, collections)
             if not negative:
                 return plan, derived, firing
             unknown.append(negative)
+
+    def _drop_stated_totals(self, values: dict[str, Any], derived: Values, collections: Collections) -> None:
+        """A case cannot type a list of rules, so no answer stands in for what its rows' own answers would give."""
+        known = values | {name: value for name, value in derived.items() if value is not None}
+        for fact in self._derived:
+            if fact.calculation is None or fact.id not in values or derived.get(fact.id) is not None:
+                continue
+            reads_rules = any(other.calculation and other.calculation.rule_lists for other in self._list_behind(fact))
+            if reads_rules and self._get_calculator(fact.calculation).list_open(known, collections):
+                del values[fact.id]
+
+    def _list_behind(self, fact: Fact) -> list[Fact]:
+        return list_derived([fact.symbol], self._program.regulation.fakta)
 
     def _find_untaken_negative(self, values: Values, derived: Values, collections: Collections) -> str:
         """Return the first negative fact that the conditions rest on, if the decision lacks nothing else."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from pbj_rules.documents.fields.names import list_rule_names
@@ -12,6 +12,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.engine.evaluation.calculated import collect_result_kinds
+from pbj_rules.engine.evaluation.printed_facts import restore_rows
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
@@ -35,7 +36,7 @@ class Recalculated(NamedTuple):
 
 
 def list_recalculated(issued: IssuedPaper, view: CaseView) -> list[Recalculated]:
-    """Return the results and calculated facts that an own paper prints, and that differ in a view of its case."""
+    """Return the results, calculated facts and lists that an own paper prints, if a view of its case has others."""
     key, grounds = issued.letter.key, issued.values.grounds if issued.values else None
     if not grounds or not is_office_paper(key.id):
         return []
@@ -49,7 +50,23 @@ def list_recalculated(issued: IssuedPaper, view: CaseView) -> list[Recalculated]
         group, _, value = name.partition(".")
         declared = list_rule_names(view.office.templates.fields, group).get(value)
         changed.append(Recalculated(declared.title if declared else value, kind, grounds[name], now))
-    return changed
+    return changed + list(_list_changed_lists(paper, grounds, view))
+
+
+def _list_changed_lists(paper: Production, grounds: Mapping[str, Any], view: CaseView) -> Iterator[Recalculated]:
+    """Yield each printed list of rules whose rows are now others, told by its cells."""
+    issued = {name.removeprefix("fakta."): value for name, value in grounds.items()}
+    for name, listed in view.regulation.rule_lists.items():
+        if name not in issued or name not in view.office.conventions.get_printed_facts().get(paper.id, ()):
+            continue
+        columns = list(listed.kolom)
+        then, now = (restore_rows(name, columns, values) for values in (issued, paper.conclusions.facts))
+        if now is not None and then is not None and _list_cells(then) != _list_cells(now):
+            yield Recalculated(listed.judul, None, _list_cells(then), _list_cells(now))
+
+
+def _list_cells(rows: Iterable[Mapping[str, Any]]) -> list[str]:
+    return [say_value(cell) for row in rows for cell in row.values()]
 
 
 def find_recalculated(papers: Iterable[IssuedPaper], view: CaseView) -> Iterator[tuple[PaperKey, Pemeriksaan]]:
@@ -70,9 +87,9 @@ def find_recalculated(papers: Iterable[IssuedPaper], view: CaseView) -> Iterator
 def _list_calculated(paper: Production, regulation: Regulation) -> Iterator[tuple[str, Kind | None, Any]]:
     """Yield the name, kind and value of all that was calculated before a paper."""
     concluded = paper.conclusions
-    for name in regulation.list_calculated():
-        if name in concluded.facts:
-            yield f"fakta.{name}", regulation.fakta[name].tipe, concluded.facts[name]
+    for name, fact in regulation.fakta.items():
+        if fact.calculation is not None and name in concluded.facts:
+            yield f"fakta.{name}", fact.tipe, concluded.facts[name]
     kinds: dict[str, Kind] = {}
     for decision in concluded.standing.values():
         kinds |= collect_result_kinds(decision, regulation)

@@ -85,7 +85,12 @@ def test_a_package_that_pinned_one_keeps_its_value_and_its_letter_waits_for_newe
     with pytest.raises(InputError, match="aturan terbaru"):
         desk.issue(number, WHO, "klaim")
 
-    replace_text(folder / "aturan/a.yaml", "bruto kali tarif_pajak dibagi 100", CLEAR)
+    replace_text(folder / "aturan/a.yaml", "dibagi 100", "dibagi 1200")
+    desk = Desk.open(folder)
+    desk.move_rules(number, WHO, "Masih belum jelas")
+    with pytest.raises(InputError, match="`dibagi 12`"):
+        desk.issue(number, WHO, "klaim")
+    replace_text(folder / "aturan/a.yaml", "bruto kali tarif_pajak dibagi 1200", CLEAR)
     desk = Desk.open(folder)
     with pytest.raises(InputError, match="aturan terbaru"):
         desk.issue(number, WHO, "klaim")

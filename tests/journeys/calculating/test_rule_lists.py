@@ -13,6 +13,7 @@ from tests.journeys.calculating.offices import (
     connect_owner,
     open_desk,
     read_paper,
+    replace_text,
     write_files,
     write_small_office,
 )
@@ -104,6 +105,21 @@ def test_a_package_answers_them_and_prints_the_same(folder):
     client = connect_owner(desk)
     assert "nama “Jaminan”, poin 3: karena" in client.get(f"/paket/{number}").text
     assert client.get(f"/paket/{number}/naskah/izin").status_code == 200
+
+
+def test_an_issued_letter_is_corrected_when_its_list_is_amended(tmp_path):
+    folder = write_small_office(tmp_path / "kantor", RULES, {"naskah/izin.docx": LETTER, "isian/izin.yaml": FIELDS})
+    desk = open_desk(folder)
+    permit = build_permit(1_000_000, loket="A", limbah=True) | {"isian": {"izin": {"tanggal": "2026-12-18"}}}
+    number = desk.begin(permit, WHO).id
+    desk.issue(number, WHO, "izin")
+    assert not desk.package(number).binding.pending
+
+    replace_text(folder / "aturan/a.yaml", "nama: NPWP", "nama: NIB")
+    desk = open_desk(folder)
+    assert [key.id for key in desk.move_rules(number, WHO, "Lampirannya diubah").binding.pending] == ["izin"]
+    desk.issue(number, WHO, "izin")
+    assert "NIB 0;" in whole_text(desk.download(number, "izin"))
 
 
 def test_the_tools_tell_the_rows(folder, pbj, tmp_path):

@@ -18,7 +18,7 @@ from pbj_rules.engine.language.computing import (
     read_percentage,
 )
 from pbj_rules.engine.language.statements import Divisor, Expression, Extreme, Product, Statement
-from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Present, Source, Symbol
+from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Present, Source, Symbol, symbols_of
 from pbj_rules.engine.language.units import NUMBERS, ONE_PERCENT
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.quotients import get_exact, round_for_show
@@ -156,6 +156,8 @@ class PaperCompiler(Compiler):
 
     def _compile_divisor(self, part: Expression) -> CompiledExpression:
         read = self.expression(part)
+        names = ", ".join(symbol.name for symbol in symbols_of(part))
+        reason = f"pembaginya nol; perbaiki {names}" if names else "pembaginya nol"
 
         def invert(run: Any) -> Any:
             number = read(run)
@@ -163,7 +165,7 @@ class PaperCompiler(Compiler):
                 return 1 / Fraction(number)
             if number is None or self.takes_zero_divisor:
                 return number
-            run.missing.append(run.known[MAKE_BLANK]("pembaginya nol"))
+            run.missing.append(run.known[MAKE_BLANK](reason))
             return None
 
         return invert

@@ -13,6 +13,7 @@ from pbj_rules.documents.fields.records import Concluded
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.variables.common import spell_code
+from pbj_rules.engine.evaluation.printed_facts import restore_rows
 from pbj_rules.engine.result import Keputusan
 
 
@@ -47,16 +48,12 @@ def build_conclusions(
 
 def build_rule_lists(production: Production, fields: Fields, blanks: Blanks) -> Iterator[tuple[str, str, Any]]:
     """Yield the part, the name and the rows of each list of rules. One that no row has made is a blank."""
-    premises = production.conclusions.facts
     for listed, columns in fields.rule_lists.items():
         part, _, name = listed.partition(".")
-        if listed not in premises:
+        rows = restore_rows(listed, [column.name for column in columns], production.conclusions.facts)
+        if rows is None:
             blank = blanks.blank(listed, name.replace("_", " "))
-            yield part, name, OpenList(blank, {column.name: blank.named(column.title) for column in columns})
-            continue
-        rows = []
-        for number in range(1, premises[listed] + 1):
-            rows.append({column.name: premises.get(f"{listed}[{number}].{column.name}") for column in columns})
+            rows = OpenList(blank, {column.name: blank.named(column.title) for column in columns})
         yield part, name, rows
 
 

@@ -133,7 +133,7 @@ def test_a_missing_input_is_a_blank(office):
 
 def test_a_division_by_zero_is_a_blank(office):
     assert read_line(render_paper(office, "nota-bagian", entries={"orang": 7})) == "Rp15.857.142,86"
-    assert read_line(render_paper(office, "nota-bagian", entries={"orang": 0})) == "[pembaginya nol]"
+    assert read_line(render_paper(office, "nota-bagian", entries={"orang": 0})) == "[pembaginya nol; perbaiki orang]"
     with pytest.raises(InputError, match="pembaginya nol"):
         render_paper(office, "nota-bagian", entries={"orang": 0}, final=True)
 

@@ -31,6 +31,7 @@ FACTS = [
     declare("baru", "ya-tidak"),
     declare("besar", "ya-tidak"),
     declare("skor", "jumlah", "jumlah b.poin untuk setiap b dalam syarat.lampiran"),
+    declare("ganda", "jumlah", "skor kali 2"),
     declare("keduanya", "ya-tidak", "baru = ya dan besar = ya"),
     {"id": "salah_satu", "tipe": "ya-tidak", "turunan": {"jika": "baru = ya atau besar = ya"}},
     {"id": "nama", "tipe": "teks"},
@@ -48,6 +49,7 @@ TEXTS = {
 SOPS = [
     build_sop("hitung", TOTALS),
     build_sop("nilai", {}, "skor >= 3"),
+    build_sop("ganda", {}, "ganda >= 6"),
     build_sop("dan", {}, "keduanya = ya"),
     build_sop("atau", {}, "salah_satu = ya"),
     build_sop("hasil", {"x": "(baru = ya dan besar = ya) atau lembar > 1"}),
@@ -81,7 +83,9 @@ def test_its_reader_waits_for_what_its_rows_still_need(engines, sop):
     assert list_awaited(evaluate(engines, sop, harga=1, baru=True, besar=True)) == ["lembar"]
 
 
-def test_a_case_cannot_type_it(engines):
+def test_a_case_cannot_type_it_nor_what_follows_from_it(engines):
+    assert list_awaited(evaluate(engines, "nilai", skor=0, harga=300_000_000)) == ["baru", "besar"]
+    assert list_awaited(evaluate(engines, "ganda", ganda=0, harga=300_000_000)) == ["baru", "besar"]
     with pytest.raises(InputError, match="syarat"):
         engines[0].evaluate(build_case("nilai", syarat={"lampiran": [{"nama": "Palsu", "poin": 9}]}))
 
