@@ -20,7 +20,7 @@ from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKin
 from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
 from pbj_rules.engine.language.python import Collections, Values, compile_condition
 from pbj_rules.engine.language.tree import And, Condition, Source, Symbol, symbols_of
-from pbj_rules.engine.regulation.decisions import Branch
+from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
@@ -220,12 +220,10 @@ class Step:
         for fact in self._derived:
             if fact.calculation is None or fact.id not in values or derived.get(fact.id) is not None:
                 continue
-            reads_rules = any(other.calculation and other.calculation.rule_lists for other in self._list_behind(fact))
-            if reads_rules and self._get_calculator(fact.calculation).list_open(known, collections):
+            behind = list_derived([fact.symbol], self._program.regulation.fakta)
+            reads_rules = any(other.calculation and other.calculation.rule_lists for other in behind)
+            if reads_rules and _lacks_answer(self._get_calculator(fact.calculation), known, collections):
                 del values[fact.id]
-
-    def _list_behind(self, fact: Fact) -> list[Fact]:
-        return list_derived([fact.symbol], self._program.regulation.fakta)
 
     def _find_untaken_negative(self, values: Values, derived: Values, collections: Collections) -> str:
         """Return the first negative fact that the conditions rest on, if the decision lacks nothing else."""
@@ -286,12 +284,13 @@ class Step:
         from pbj_rules.engine.evaluation.step_warnings import StepWarnings  # the shipped rules need none
 
         facts = self._program.regulation.fakta
+        printed = facts.keys() | self._program.regulation.koleksi.keys()
         *papers, last = leg
         needed = list_derived(_list_needed(plan, leg), facts)
         premises = dict(last.premises)
         for paper in papers:
             if paper.rule.uses or paper.rule.reads or paper.rule.lists:
-                premises |= {name: value for name, value in paper.premises.items() if name in facts or "." in name}
+                premises |= {name: value for name, value in paper.premises.items() if name.partition("[")[0] in printed}
         for fact in self._derived:
             if fact not in needed and is_negative(premises.get(fact.id)):  # it belongs to a branch that does not hold
                 del premises[fact.id]
@@ -373,6 +372,11 @@ def _lacks_value(firing: Iterable[_Candidate], values: Values) -> bool:
     return any(symbol.name not in values for candidate in firing for symbol in candidate.rule.uses)
 
 
+def _lacks_answer(calculator: Calculator, values: Values, lists: Collections) -> bool:
+    """Return whether a calculation still depends on a fact that staff would be asked for."""
+    return any(symbol.wajib and symbol.source in CASE_FACTS for symbol in calculator.list_open(values, lists))
+
+
 def _collect_premises(candidate: _Candidate, values: Values) -> dict[str, Any]:
     premises = {}
     for name in candidate.premises if candidate.list_premises is None else candidate.list_premises(values):
@@ -426,7 +430,9 @@ def _compute_results(candidate: _Candidate, values: Values, lists: Collections) 
     results, stand_ins = {}, {}
     for name, calculate, stand_in in candidate.results:
         results[name] = calculate(values, lists)
-        if results[name] is None and stand_in is not None and stand_in.name in values:
+        if results[name] is not None or stand_in is None or stand_in.name not in values:
+            continue
+        if not _lacks_answer(calculate, values, lists):
             results[name] = stand_ins[stand_in.name] = values[stand_in.name]
     return results, stand_ins
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from pbj_rules.engine.case.notices import UNCLEAR
 from pbj_rules.engine.language.doubts import find_doubt
 from pbj_rules.engine.language.statements import RuleList
 from pbj_rules.engine.language.tree import Type, declare_type, list_nodes
@@ -65,7 +64,7 @@ def find_unclear(
 
 def describe_unclear(name: str, doubt: str, position: Position) -> Problem:
     """Return the problem of an unclear expression."""
-    return Problem(f"{name} tidak jelas: {doubt}", *position, kode=UNCLEAR)
+    return Problem(f"{name} tidak jelas: {doubt}", *position, kode="hitungan-tidak-jelas")
 
 
 def _list_cells(lists: Iterable[Collection]) -> Iterator[_Written]:

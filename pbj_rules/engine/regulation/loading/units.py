@@ -9,7 +9,6 @@ from collections.abc import Iterator, Mapping
 
 from attrs import evolve
 
-from pbj_rules.engine.case.notices import UNCLEAR
 from pbj_rules.engine.language.tree import CALENDAR_DAYS, PLAIN_DAYS, WORKING_DAYS, Type
 from pbj_rules.engine.regulation.files import FILES
 from pbj_rules.engine.regulation.loading.sources import read_value
@@ -35,7 +34,7 @@ def list_refused_units(parameters: Mapping[str, Parameter], enacted: Node | None
             *parameter.unit_at,
             expected=f"{unit}, atau {WORKING_DAYS}" if may_be_working else unit,
             remedy=f"hapus `satuan:` dan `tipe:`, dan tulis nilainya dalam {unit}",
-            kode=UNCLEAR,
+            kode="hitungan-tidak-jelas",
         )
 
 

@@ -86,6 +86,8 @@ def test_its_reader_waits_for_what_its_rows_still_need(engines, sop):
 def test_a_case_cannot_type_it_nor_what_follows_from_it(engines):
     assert list_awaited(evaluate(engines, "nilai", skor=0, harga=300_000_000)) == ["baru", "besar"]
     assert list_awaited(evaluate(engines, "ganda", ganda=0, harga=300_000_000)) == ["baru", "besar"]
+    stated = {f"hasil-hitung-ya-{name}": 0 for name in ("banyak", "biaya", "bobot")}
+    assert list_awaited(evaluate(engines, "hitung", skor=0, harga=1, **stated)) == ["baru", "besar"]
     with pytest.raises(InputError, match="syarat"):
         engines[0].evaluate(build_case("nilai", syarat={"lampiran": [{"nama": "Palsu", "poin": 9}]}))
 
