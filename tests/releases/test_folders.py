@@ -186,7 +186,7 @@ def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     edit(office / "isian.yaml", "[hps.volume], desimal: 2", "[hps.volume], desimal: 3")
     upgrade(office)
     assert "Anda dipertahankan" in capsys.readouterr().out
-    assert "[hps.volume], desimal: 3" in (office / "isian.yaml").read_text(encoding="utf-8")
+    assert "kali hps.volume, desimal: 3" in (office / "isian.yaml").read_text(encoding="utf-8")
     assert (office / "naskah" / "spmk.docx").read_bytes() == (templates_directory() / "spmk.docx").read_bytes()
     assert read_records(office) == read_records(HERE / "0be4d61" / "kantor")
     assert Office.open(office).templates.fields.is_amending("adendum-kontrak")

@@ -7,7 +7,7 @@ be every value that can make a difference, and a way that the known facts close 
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from os import PathLike
 from typing import Any, Final, TypeAlias
 
@@ -17,7 +17,8 @@ from pbj_rules.engine.analysis.guesses import Guesses
 from pbj_rules.engine.analysis.walks import Asked, HasEngine, Walk, Walks, get_engine
 from pbj_rules.engine.case.columns import BIDS
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.evaluation.memory import memory_of
+from pbj_rules.engine.evaluation.conventions import Conventions, compile_calculation
+from pbj_rules.engine.evaluation.memory import Memory, memory_of
 from pbj_rules.engine.evaluation.program import program_for
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.model import Engine
@@ -112,7 +113,8 @@ def _open_calculations(walks: Walks, sop: str) -> tuple[Walks, dict[Symbol, list
     memory = memory_of(case, regulation)
     lacking: dict[Symbol, list[Symbol]] = {}
     for fact in (fact for fact in regulation.fakta.values() if fact.calculation is not None):
-        read = (regulation.fakta[symbol.name] for symbol in _list_inputs(fact, regulation))
+        inputs = regulation.with_inputs(_list_open(fact, memory, walks.program.conventions))
+        read = (regulation.fakta[symbol.name] for symbol in inputs if symbol.name in regulation.fakta)
         stated = [given.symbol for given in read if given.wajib and given.asal in CASE_FACTS and not given.is_derived]
         absent = [regulation.get_asked(symbol.name).symbol for symbol in stated if memory.value(symbol, 1) is None]
         if absent:
@@ -122,6 +124,14 @@ def _open_calculations(walks: Walks, sop: str) -> tuple[Walks, dict[Symbol, list
     }
     opened = evolve(regulation, fakta={**regulation.fakta, **answers})
     return Walks(program_for(opened, sop, case.berlanjut, walks.program.conventions), case), lacking
+
+
+def _list_open(fact: Fact, memory: Memory, conventions: Conventions) -> Sequence[Symbol]:
+    """Return the inputs of a calculation, but for those that the case's answers have made needless."""
+    if fact.settling is None:
+        return fact.needed_to_derive
+    values = {**memory.constants, **{name: answers[0] for name, answers in memory.answers.items() if answers}}
+    return compile_calculation(fact.settling, conventions).list_open(values, memory.add_lists(fact.lists, conventions))
 
 
 def _asked_by_law(engine: Engine, case: Case) -> Iterator[Needed]:

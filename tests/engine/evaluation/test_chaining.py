@@ -58,12 +58,20 @@ def draw_test(rng, flags, decisions):
 
 def draw_condition(rng, flags, decisions, depth=2):
     if not depth or rng.random() < 0.3:
-        return draw_test(rng, flags, decisions)
+        text, reads, holds = draw_test(rng, flags, decisions)
+        return text, reads, lambda v: holds(v) if v.keys() >= {*reads} else None
     parts = [draw_condition(rng, flags, decisions, depth - 1) for _ in range(2)]
-    word, join = rng.choice([("dan", all), ("atau", any)])
+    word, decisive = rng.choice([("dan", False), ("atau", True)])
     negated = rng.random() < 0.3
     text = f"{'tidak ' if negated else ''}({f' {word} '.join(part[0] for part in parts)})"
-    return text, [name for part in parts for name in part[1]], lambda v: join(part[2](v) for part in parts) != negated
+
+    def settle(values):
+        truths = [part[2](values) for part in parts]
+        if decisive in truths:
+            return decisive != negated
+        return None if None in truths else decisive == negated
+
+    return text, [name for part in parts for name in part[1]], settle
 
 
 def draw_rules(rng):
@@ -126,8 +134,8 @@ def walk_naively(derived, rows, given):
     def infer():
         while new := {
             name: holds(values)
-            for name, (_, reads, holds) in reversed(derived.items())
-            if name not in values and values.keys() >= {*reads}
+            for name, (_, _, holds) in reversed(derived.items())
+            if name not in values and holds(values) is not None
         }:
             values.update(new)
 
@@ -137,6 +145,7 @@ def walk_naively(derived, rows, given):
             return "menunggu", decided, papers, values
         decided.append("kena" if decision[2](values) else "bebas")
         values[f"keputusan.d{number}"] = decided[-1]
+        infer()
         if not values.keys() >= {*paper[1]}:
             return "menunggu", decided, papers, values
         papers += [f"uji/{number + 1}"] * paper[2](values)

@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 from pbj_rules import InputError, RuleError
+from pbj_rules.engine.analysis.needs import missing
 from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_sop,
@@ -81,6 +82,12 @@ def test_its_reader_waits_for_what_its_rows_still_need(engines, sop):
     assert list_awaited(evaluate(engines, sop)) == ["harga", "baru", "besar"]
     assert list_awaited(evaluate(engines, sop, baru=False)) == ["harga"]
     assert list_awaited(evaluate(engines, sop, harga=1, baru=True, besar=True)) == ["lembar"]
+
+
+@pytest.mark.parametrize("sop", ["hitung", "nilai"])
+def test_what_is_missing_leaves_out_the_rows_that_are_settled(engines, sop):
+    needed = missing(engines[0], build_case(sop, fakta={"baru": False})).kurang
+    assert [entry.fakta.id for entry in needed] == ["harga"]
 
 
 def test_a_case_cannot_type_it_nor_what_follows_from_it(engines):
