@@ -48,7 +48,8 @@ def expand_rate_tables(
 def _is_dated_number(row: TableRow, column: str) -> bool:
     cell = row.cells.get(column)
     is_number = bool(Number.is_one(cell) or _find_parameter(cell)) if isinstance(cell, str) else cell is not None
-    dated = (isinstance(one.since, date) and one == Condition(since=one.since, fault=None) for one in row.conditions.values())
+    tests = row.conditions.values()
+    dated = (isinstance(test.since, date) and test == Condition(since=test.since, fault=None) for test in tests)
     return is_number and all(dated)
 
 
