@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 from operator import methodcaller
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import TypeVar
 
 from attrs import evolve
 
@@ -25,7 +25,7 @@ from pbj_rules.documents.fields.loading import read_part_values
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.engine.language.check_parser import parse_elements, parse_expression, parse_statement
 from pbj_rules.engine.language.doubts import find_doubt
-from pbj_rules.engine.language.lexer import ConditionError
+from pbj_rules.engine.language.lexer import BRACED, ConditionError
 from pbj_rules.engine.language.statements import Elements, Expression, Subject
 from pbj_rules.engine.language.tree import RATIO, Kind, Literal, Symbol, Type
 from pbj_rules.engine.regulation.checks import Amount, Check, Cure, Finding, Formula
@@ -39,7 +39,6 @@ from pbj_rules.runtime.lazy_mapping import LazyMapping
 
 __all__ = ["list_read_names", "read_checks"]
 
-_VALUE: Final = re.compile(r"\{([^{}]+)\}")
 Tree = TypeVar("Tree")
 
 
@@ -235,7 +234,7 @@ class _Reader:
             known |= {name: evolve(known[name], type=term.type) for name, term in recounted.items()}
             tree = self.read(parse_statement, finding.bila, known, check.id, finding)
         told: list[str | Expression] = []
-        for number, words in enumerate(_VALUE.split(finding.pesan)):
+        for number, words in enumerate(BRACED.split(finding.pesan)):
             part = self.read(parse_expression, words, known, check.id, finding) if number % 2 else words
             if part:
                 told.append(part)

@@ -117,8 +117,8 @@ class Reviser:
         for name, source in revision.replaced.items():
             change.set_value(new, name, said[source], f"{path}.{source}")
         known = ChainMap(new, {"awal": self.signed, "pengubah": said, MAKE_BLANK: make_lone_blank})
-        for one in revision.derived:
-            change.set_value(new, one.name, one.compute(known))
+        for formula in revision.derived:
+            change.set_value(new, formula.name, formula.compute(known))
         for name, rows in revision.rows.items():
             if is_known(new[name]) and is_known(said[rows.source]):
                 new[name] = [dict(row) for row in new[name]]
@@ -158,19 +158,18 @@ class Reviser:
 
     def _recompute(self, version: Revised, changed: set[str]) -> None:
         """Compute again what follows from changed values and cannot be typed: line totals, sums."""
-        shared, known = (
-            self.typed.fields.shared[self.name],
-            ChainMap(version, {MAKE_BLANK: make_lone_blank}, self.signed),
-        )
+        shared = self.typed.fields.shared[self.name]
+        known = ChainMap(version, {MAKE_BLANK: make_lone_blank}, self.signed)
         settled = {*self.revision.replaced, *(one.name for one in self.revision.derived)}
-        for one in self.derived:
-            entry, rows = entry_at(shared.entries, one.name), version[one.name]
-            if entry is not None and one.widens and not isinstance(rows, MissingList):
-                version[one.name] = [{column.name: row[column.name] for column in entry.columns} for row in rows]
-            elif entry or one.name in settled or changed.isdisjoint(name.split(".")[0] for name in one.looks_at):
+        for formula in self.derived:
+            entry, rows = entry_at(shared.entries, formula.name), version[formula.name]
+            heads = (name.split(".")[0] for name in formula.looks_at)
+            if entry is not None and formula.widens and not isinstance(rows, MissingList):
+                version[formula.name] = [{column.name: row[column.name] for column in entry.columns} for row in rows]
+            elif entry or formula.name in settled or changed.isdisjoint(heads):
                 continue
-            version[one.name] = one.compute(known)
-            changed.add(one.name)
+            version[formula.name] = formula.compute(known)
+            changed.add(formula.name)
 
     def _cite(self, change: _Change, said: Mapping[str, Any]) -> None:
         """Add the amending paper to the citation, unless staff typed its number there."""

@@ -275,10 +275,8 @@ class Wording:
             return is_replaced(list_lines_of(self.paragraphs), change.semula, change.menjadi or "")
         if not change.menjadi:
             return not paragraph.text
-        if drop_spaces(change.menjadi) == drop_spaces(
-            change.semula
-        ):  # a split, and its words are still in one paragraph
-            return False
+        if drop_spaces(change.menjadi) == drop_spaces(change.semula):
+            return False  # a split, and its words are still in one paragraph
         following = list_lines_of(self.paragraphs[self.paragraphs.index(paragraph) :])
         return is_replaced(following[: len(change.menjadi.splitlines())], change.semula, change.menjadi)
 

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from typing import Final, cast
 
 from pbj_rules.engine.language.check_parser import CheckParser
-from pbj_rules.engine.language.lexer import ConditionError, Token, tokens_of
+from pbj_rules.engine.language.lexer import BRACED, ConditionError, Token, tokens_of
 from pbj_rules.engine.language.parser import Vocabulary
 from pbj_rules.engine.language.statements import Elements, Expression, Statement, Subject, Wording
 from pbj_rules.engine.language.tree import BARE, Kind, Symbol, Type, get_kind
@@ -14,7 +13,6 @@ from pbj_rules.engine.language.units import NUMBERS, is_whole
 
 __all__ = ["describe_misfit", "parse_term", "parse_wording"]
 
-_BRACED: Final = re.compile(r"\{([^{}]+)\}")
 _MOST_ELEMENTS: Final = 2  # at once: each further one multiplies the rows that are read
 
 
@@ -28,7 +26,7 @@ def parse_wording(text: str, vocabulary: Vocabulary) -> Wording:
     """Return the tree of a text in which `{…}` stands for a value. Raises ConditionError."""
     parts: list[str | Expression] = []
     column = 1
-    for number, words in enumerate(_BRACED.split(text)):
+    for number, words in enumerate(BRACED.split(text)):
         if number % 2:
             parts.append(_parse_braced(words, column, vocabulary))
         elif "{" in words or "}" in words:

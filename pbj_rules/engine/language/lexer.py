@@ -10,9 +10,10 @@ from typing import Final
 
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["END", "ConditionError", "Token", "read_figures", "spell_tokens", "tokens_of"]
+__all__ = ["BRACED", "END", "ConditionError", "Token", "read_figures", "spell_tokens", "tokens_of"]
 
 END: Final = "end"
+BRACED: Final = re.compile(r"\{([^{}]+)\}")  # a value within a text
 
 _TOKEN: Final = re.compile(
     r"""(?P<text>"[^"]+")

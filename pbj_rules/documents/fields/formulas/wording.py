@@ -59,7 +59,7 @@ class First(Formula):
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         constant = evolve(COUNT, type=describe_constants(self.terms).type)
-        return next((meaning_at(names, one.name) for one in self.uses()), constant)
+        return next((meaning_at(names, use.name) for use in self.uses()), constant)
 
 
 @frozen(kw_only=True)
