@@ -19,6 +19,7 @@ from pbj_rules.app.workflow.copied_places import list_places, mark_copied
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
 from pbj_rules.app.workflow.route_papers import add_route_papers
+from pbj_rules.app.workflow.unclear_rules import refuse_unclear
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot
@@ -57,7 +58,7 @@ def store_package(
     """Store a new package within a transaction. ``given``: the parts of the file that the caller wrote."""
     office, kept = access.office, access.kept
     routed = add_route_papers(office, case)
-    office.pins.refuse_unclear(routed)
+    refuse_unclear(office, routed)
     package = Package(kept.cases.begin(routed, access.who, now, kept.snapshots.save(rules)), office)
     package.prepared.validate()
     if not office.is_example:

@@ -15,7 +15,7 @@ from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
     from pbj_rules.engine.language.statements import RuleList
-    from pbj_rules.engine.regulation.vocabulary import Column
+    from pbj_rules.engine.regulation.columns import Column
 
 __all__ = ["WrittenRow", "read_rule_list"]
 
