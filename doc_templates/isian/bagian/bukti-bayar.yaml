@@ -65,6 +65,9 @@ turunan:
   jabatan_pptk_disebut: {saring: {dari: keuangan, kolom: jabatan_pptk, ada: true}}
   jabatan_bendahara_disebut: {saring: {dari: keuangan, kolom: jabatan_bendahara, ada: true}}
 
+  # Selama jumlahnya belum ada naskah ini tidak dapat terbit, jadi lampiran yang bergantung padanya belum didaftar.
+  berjumlah: {tabel: {baris: [{bila: {jumlah_pembayaran: {ada: ya}}, maka: 1}, {maka: 0}]}}
+  cara_terlampir: {tabel: {baris: [{bila: {berjumlah: 0, cara_pembayaran: {ada: tidak}}, maka: "-"}, {maka: "{cara_pembayaran}"}]}}
   # Pasal 141, 146, 148, dan 149 PP 12/2019 meminta bukti yang lengkap; rinciannya menurut kebiasaan daerah.
   lampiran_lazim:
     tabel:
@@ -87,15 +90,15 @@ turunan:
         - {bila: {belanja.jenis: tenaga kerja dengan imbalan jasa}, maka: Kontrak kerja dan daftar pembayaran upah}
         - {bila: {belanja.jenis: perbaikan dengan suku cadang}, maka: Tagihan yang merinci jasa dan suku cadang}
         - {bila: {belanja.jenis: [pekerjaan konstruksi, konstruksi tempat ibadah, tenaga kerja dengan imbalan jasa]}, maka: Bukti iuran jaminan sosial tenaga kerja}
-        - {bila: {harus_disetor: {di_atas: 0}}, maka: Bukti setor dari Penyedia ke kas umum daerah}
-        - {bila: {berkuitansi: 1, bermeterai: 1}, maka: Kuitansi bermeterai yang ditandatangani Penyedia}
-        - {bila: {berkuitansi: 1, bermeterai: 0}, maka: Kuitansi yang ditandatangani Penyedia}
-        - {bila: {oleh_lokapasar: 1}, maka: "Tagihan dari lokapasar, sebagai ganti faktur dan bukti potong pajak"}
-        - {bila: {ppn: {di_atas: 0}}, maka: Faktur pajak dan bukti setor PPN}
-        - {bila: {pph: {di_atas: 0}}, maka: Bukti potong dan bukti setor PPh}
+        - {bila: {berjumlah: 1, harus_disetor: {di_atas: 0}}, maka: Bukti setor dari Penyedia ke kas umum daerah}
+        - {bila: {berjumlah: 1, berkuitansi: 1, bermeterai: 1}, maka: Kuitansi bermeterai yang ditandatangani Penyedia}
+        - {bila: {berjumlah: 1, berkuitansi: 1, bermeterai: 0}, maka: Kuitansi yang ditandatangani Penyedia}
+        - {bila: {cara_terlampir: {selain: ["-"]}, oleh_lokapasar: 1}, maka: "Tagihan dari lokapasar, sebagai ganti faktur dan bukti potong pajak"}
+        - {bila: {berjumlah: 1, ppn: {di_atas: 0}}, maka: Faktur pajak dan bukti setor PPN}
+        - {bila: {berjumlah: 1, pph: {di_atas: 0}}, maka: Bukti potong dan bukti setor PPh}
         - {bila: {perlakuan_pph: [surat keterangan UMKM, surat keterangan bebas]}, maka: "Salinan {perlakuan_pph}"}
         - {bila: {belanja.kena_pajak_daerah: 1}, maka: "Bukti setor pajak daerah, bila terutang"}
-        - {bila: {cara_pembayaran: kartu kredit pemerintah}, maka: Tagihan kartu kredit pemerintah}
-        - {bila: {cara_pembayaran: LS, berkuitansi: 1}, maka: Surat keterangan bank atas nomor rekening Penyedia}
-        - {bila: {cara_pembayaran: LS, berkuitansi: 1}, maka: "Salinan SPD, serta SPP-LS dan lembar verifikasinya dari sistem keuangan"}
-        - {bila: {cara_pembayaran: LS, berkuitansi: 1}, maka: "Surat pernyataan tanggung jawab {penetap.sebutan}"}
+        - {bila: {cara_terlampir: kartu kredit pemerintah}, maka: Tagihan kartu kredit pemerintah}
+        - {bila: {cara_terlampir: LS, berkuitansi: 1}, maka: Surat keterangan bank atas nomor rekening Penyedia}
+        - {bila: {cara_terlampir: LS, berkuitansi: 1}, maka: "Salinan SPD, serta SPP-LS dan lembar verifikasinya dari sistem keuangan"}
+        - {bila: {cara_terlampir: LS, berkuitansi: 1}, maka: "Surat pernyataan tanggung jawab {penetap.sebutan}"}

@@ -8,7 +8,7 @@ path the moment a template prints or tests it, so values that a paper does not u
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, Final, Self
 
 from attrs import frozen
@@ -235,6 +235,14 @@ class MissingList(list[Any]):
         self.blank.note()
         return super().__iter__()
 
+    def __reversed__(self) -> Iterator[Any]:
+        self.blank.note()
+        return super().__reversed__()
+
+    def __contains__(self, row: object) -> bool:
+        self.blank.note()
+        return super().__contains__(row)
+
     @property
     def row(self) -> dict[str, Any]:
         """The one row, without noting that it was looked at."""
@@ -243,4 +251,20 @@ class MissingList(list[Any]):
 
 
 class OpenList(MissingList):
-    """The rows of a table, while a missing value leaves open whether one of them belongs."""
+    """The rows of a table, while a missing value leaves open whether one of them belongs.
+
+    A template walks ``shown``: the rows that hold, and ``row`` in the place of those that are open.
+    """
+
+    def __init__(self, blank: Blank, row: dict[str, Any], shown: Sequence[dict[str, Any]] = ()) -> None:
+        super().__init__(blank, row)
+        self[:] = shown or [row]
+        self._row = row
+
+    def __bool__(self) -> bool:
+        self.blank.note()  # it may turn out empty
+        return True
+
+    @property
+    def row(self) -> dict[str, Any]:
+        return self._row

@@ -256,13 +256,17 @@ class DecisionTable(Formula):
 
     def _list_holding(self, known: Values) -> list[dict[str, Any]]:
         rows = []
+        open_rows = []  # one for each missing value
+        blanks: list[Blank] = []
         for row in self.lines:
             outcome = row.test(known)
-            if isinstance(outcome, Blank):
-                return OpenList(outcome, {name or "nilai": outcome for name in row.cells})
-            if outcome:
+            if outcome is True:
                 rows.append({name or "nilai": cell for name, cell in row.compute_cells(known).items()})
-        return rows
+            elif isinstance(outcome, Blank) and all(outcome.path != blank.path for blank in blanks):
+                blanks.append(outcome)
+                open_rows.append({name or "nilai": outcome for name in row.cells})
+                rows.append(open_rows[-1])
+        return OpenList(blanks[0], open_rows[0], rows) if blanks else rows
 
     def _choose_cells(self, known: Values) -> dict[str, Any]:
         for row in self.lines:

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from jinja2.filters import FILTERS as JINJA_FILTERS
 
-from pbj_rules.documents.fields.blanks import ABSENT, Blank, PartlyBlank, Withheld
+from pbj_rules.documents.fields.blanks import ABSENT, Blank, MissingList, PartlyBlank, Withheld
 from pbj_rules.documents.templates.jinja.budget import MAX_DIGITS, MAX_ITEMS, check_format, check_growth, require_size
 from pbj_rules.documents.templates.jinja.filters import RESPELLING, keep_blanks, respell_blanks, template_filters
 
@@ -123,6 +123,10 @@ def _round(value: Any, precision: int = 0, method: str = "common") -> Any:
     return rounded if precision > 0 else int(rounded)
 
 
+def _count(value: Any) -> Any:
+    return value.blank if isinstance(value, MissingList) else len(value)
+
+
 def _keep(value: Any) -> Any:
     return value
 
@@ -135,5 +139,6 @@ FILTERS: Final[dict[str, Callable[..., Any]]] = {
     **{name: respell_blanks(JINJA_FILTERS[name]) for name in RESPELLING},
     **template_filters(),
     "round": keep_blanks(_round),
-    **{name: keep_blanks(JINJA_FILTERS[name]) for name in ("abs", "count", "float", "int", "length")},
+    **{name: keep_blanks(JINJA_FILTERS[name]) for name in ("abs", "float", "int")},
+    **dict.fromkeys(("count", "length"), keep_blanks(_count)),
 }

@@ -85,6 +85,9 @@ PAPERS = {
     "nota-bagian": ("{{ bagian | rupiah }}", SHARE),
     "nota-daftar": ("{% for b in lampiran %}{{ b.nilai }} {% endfor %}", ATTACHMENTS),
     "nota-banyak": ("{{ banyaknya }} lampiran", ATTACHMENTS),
+    "nota-panjang": ("{{ lampiran | length }} lampiran", ATTACHMENTS),
+    "nota-akhir": ("{{ (lampiran | last).nilai }}", ATTACHMENTS),
+    "nota-ada": ("{% if lampiran %}berlampiran{% endif %}", ATTACHMENTS),
     "nota-koma": build_paper([('tabel: {baris: [{bila: {fakta.volume: ["2,5"]}, maka: 1}, {maka: 0}]}', "")], "angka"),
     "nota-klaim": ("{% if fakta.klaim %}dengan{% else %}tanpa{% endif %} TKDN", ""),
 }
@@ -147,13 +150,22 @@ def test_a_table_lists_every_row_that_holds(office, values, listed):
     assert read_line(render_paper(office, "nota-banyak", final=True, **values)) == f"{len(listed.split())} lampiran"
 
 
-@pytest.mark.parametrize("paper", ["nota-daftar", "nota-banyak"])
+@pytest.mark.parametrize("paper", ["nota-daftar", "nota-banyak", "nota-panjang"])
 def test_a_table_with_an_unknown_condition_is_no_shorter_list(office, paper):
     draft = render_paper(office, paper, budget=None)
     assert draft.kosong == ("paket.pagu",)
     assert "............]" in read_line(draft)
     with pytest.raises(InputError, match=r"paket\.pagu"):
         render_paper(office, paper, budget=None, final=True)
+
+
+@pytest.mark.parametrize("paper", ["nota-akhir", "nota-ada"])
+def test_a_tag_that_only_looks_at_an_open_list_waits_too(office, paper):
+    assert render_paper(office, paper, budget=None).kosong == ("paket.pagu",)
+
+
+def test_a_draft_keeps_the_rows_that_hold_beside_an_open_one(office):
+    assert read_line(render_paper(office, "nota-daftar", budget=None)).startswith("NPWP TKDN [")
 
 
 @pytest.mark.parametrize("paper", ["nota-daftar", "nota-banyak", "nota-klaim"])
