@@ -9,7 +9,7 @@ from typing import Any, Final
 from attrs import asdict, field, frozen, has
 
 from pbj_rules.engine.explanation.cases import basis_in_short
-from pbj_rules.engine.explanation.facts import describe_calculation, possible_answers
+from pbj_rules.engine.explanation.facts import describe_calculation, describe_cells, possible_answers
 from pbj_rules.engine.explanation.rules import RuleTeller, format_items
 from pbj_rules.engine.language.python import Writer
 from pbj_rules.engine.language.saying import say_value
@@ -19,7 +19,7 @@ from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row, Transition
-from pbj_rules.engine.regulation.vocabulary import Anomaly, Fact, Parameter
+from pbj_rules.engine.regulation.vocabulary import Anomaly, Collection, Fact, Parameter
 
 __all__ = ["Piece", "PieceTeller"]
 
@@ -181,6 +181,7 @@ class PieceTeller:
         """What the whole regulation knows by one name."""
         yield from map(self.number, self.regulation.parameter.values())
         yield from map(self.question, self.regulation.fakta.values())
+        yield from map(self.describe_list, self.regulation.rule_lists.values())
         yield from map(self.reading, self.regulation.anomali.values())
         yield from map(self.describe_check, self.regulation.pemeriksaan.values())
         for role in self.regulation.peran.values():
@@ -200,6 +201,15 @@ class PieceTeller:
         words, conditions = f"{check.id}: {check.tingkat} ({effect}).", "\n".join(one.bila for one in check.temuan)
         cited = setting.cite() if setting is not None else None
         return Piece("pemeriksaan", check.id, "Pemeriksaan", words, (words, conditions), cited, more=conditions)
+
+    def describe_list(self, listed: Collection) -> Piece:
+        assert listed.made is not None
+        lines = []
+        for written, row in zip(listed.rows, listed.made.rows, strict=True):
+            condition = "selalu" if written.jika is None else f"jika {self.teller.said(written.jika)}"
+            lines.append(f"{describe_cells(listed, row, self.teller.settings)}: {condition}")
+        words = f"{listed.judul}: {'; '.join(lines)}."
+        return Piece("koleksi", listed.id, "Daftar", words, (listed.judul, _spell(listed.made)))
 
     def question(self, fact: Fact) -> Piece:
         derived = fact.derivation

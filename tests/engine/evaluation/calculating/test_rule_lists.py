@@ -8,6 +8,7 @@ import yaml
 
 from pbj_rules import InputError, RuleError
 from pbj_rules.engine.analysis.needs import missing
+from pbj_rules.engine.explanation.amendments import amendments
 from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_sop,
@@ -158,3 +159,19 @@ def test_an_unclear_cell_refuses_the_cases_that_read_its_list(tmp_path):
     assert engine.evaluate(build_case("dan", fakta={"baru": False})).status == "selesai"
     with pytest.raises(InputError, match=r"daftar `syarat\.lampiran` tidak jelas"):
         engine.evaluate(build_case("nilai", fakta={"harga": 300_000_000, "baru": False}))
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"), [("Rp200.000.000", "Rp100.000.000", "100.000.000"), ("nama: Akta", "nama: Izin", "Izin")]
+)
+def test_a_changed_row_is_an_amendment_though_no_rule_reads_its_list(tmp_path, old, new, said):
+    versions = []
+    for name, text in (("lama", ATTACHMENTS), ("baru", ATTACHMENTS.replace(old, new))):
+        folder = tmp_path / name
+        folder.mkdir()
+        sops = [build_sop("nilai", {}, "lembar > 1")]
+        versions.append(load_procedure(folder, koleksi=[yaml.safe_load(text)], fakta=FACTS[:4], sop=sops).regulation)
+    assert amendments(versions[0], versions[0]) == ()
+    (change,) = amendments(*versions)
+    assert said in change.kini
+    assert said not in change.dahulu
