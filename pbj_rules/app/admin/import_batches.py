@@ -13,6 +13,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.unclear_rules import refuse_unclear
 from pbj_rules.engine.case.model import Case
 from pbj_rules.importing.exports import list_method_spellings
 from pbj_rules.importing.incoming import Record
@@ -73,6 +74,7 @@ class BatchWriter:
             first = first or arrival
             updates = [_Update(stored[at], row) for at, row in arrival.changed.items() if known_too]
             new = [*_build_cases(arrival.sources, self.starts, {one.name for one in stored})]
+            self._refuse_unclear(new)
             work: list[Row | _Update] = [*new, *updates]
             if not is_rehearsed and len(work) > _BATCH and (access.separated or updates):
                 is_rehearsed = self._write_all(work, len(stored), keep=False)
@@ -80,6 +82,12 @@ class BatchWriter:
                     continue
             if self._write_all(work, len(stored), keep=True):
                 return first
+
+    def _refuse_unclear(self, rows: Sequence[Row]) -> None:
+        """Raise InputError, before any batch is stored, if a new package needs an unclear expression."""
+        office = self.session.office()
+        for row in rows if office.pins.has_unclear else ():
+            refuse_unclear(office, office.engine.read_package({**self.head, **row}))
 
     def _write_all(self, work: Sequence[Row | _Update], total: int, *, keep: bool) -> bool:
         """Return False as soon as the store is no longer as expected. ``total``: its number of packages."""

@@ -6,11 +6,18 @@ from functools import partial
 import pytest
 
 from pbj_rules import Office
+from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from tests.app.packages_in_work import WHO
 from tests.documents.reading_word import whole_text
-from tests.journeys.calculating.offices import connect_owner, replace_text, write_small_office
+from tests.journeys.calculating.offices import (
+    connect_owner,
+    replace_text,
+    write_files,
+    write_low_bid_office,
+    write_small_office,
+)
 
 RULES = """parameter: [{id: tarif_pajak, tipe: persen, nilai: "1,5"}]
 fakta:
@@ -74,6 +81,16 @@ def test_an_unclear_expression_is_refused_on_every_route(tmp_path, pbj, tax):
             route(claim("12,5"))
         assert [problem.kode for problem in refusal.value.problems] == ["hitungan-tidak-jelas"]
     assert "a.yaml:12" in pbj("check", "--kantor", folder, status=2)
+
+
+def test_an_import_stores_no_package_that_a_form_would_refuse(tmp_path):
+    check = "{id: mahal, tingkat: periksa, dasar: [hitungan], bila: paket.pagu kali 2% dibagi 100 > Rp1, pesan: Mahal.}"
+    folder = write_low_bid_office(tmp_path / "kantor")
+    desk = Desk.open(write_files(folder, {"aturan/mahal.yaml": f"pemeriksaan: [{check}]"}))
+    table = "Nama Paket;Pagu;Jenis Pengadaan;Metode\nMeja;900.000.000;Barang;Tender"
+    with pytest.raises(InputError, match="`mahal`"):
+        import_packages(desk.recap.session, table.encode(), WHO, "semua", lambda *_: None)
+    assert not desk.packages()
 
 
 def test_a_package_that_pinned_one_keeps_its_value_and_its_letter_waits_for_newer_rules(tmp_path):

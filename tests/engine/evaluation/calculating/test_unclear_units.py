@@ -175,6 +175,21 @@ def test_an_own_check_is_unclear_exactly_if_a_unit_is_broken(seed, tmp_path):
     assert wrong == []
 
 
+@pytest.mark.parametrize("rate", [1, 90])
+def test_an_unclear_check_refuses_a_decision_as_it_does_the_case(tmp_path, rate):
+    checks = [build_check("mahal", "harga kali tarif dibagi 100 > Rp5.000")]
+    facts = [declare("harga", "rupiah"), declare("tarif", "persen")]
+    office = open_office(
+        tmp_path, fakta=facts, pemeriksaan=checks, sop=[build_sop("hitung", {"x": "tarif dari harga"})]
+    )
+    case = build_case(fakta={"harga": 1_000_000, "tarif": rate})
+    with pytest.raises(InputError) as whole:
+        office.evaluate(case)
+    with pytest.raises(InputError) as alone:
+        office.decide("hitung", case)
+    assert alone.value.problems == whole.value.problems
+
+
 def test_an_own_check_may_add_a_decimal_before_it_compares(tmp_path):
     checks = [build_check("boros", "liter + 0,5 > 12")]
     sops = [build_sop("hitung", {"x": "liter"})]
