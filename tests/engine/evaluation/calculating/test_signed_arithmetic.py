@@ -20,6 +20,7 @@ from tests.engine.evaluation.calculating.procedures import (
     get_results,
     load_engines,
     load_procedure,
+    pin,
 )
 from tests.engine.evaluation.calculating.random_expressions import NoValueError
 from tests.engine.evaluation.calculating.signed_expressions import COLUMNS, SignedDrawer, round_exactly
@@ -60,14 +61,19 @@ def draw_row(random):
 def compute_chain(chain, values):
     """Return the exact results; None if the case must wait. Raises OverflowError for a value beyond `LARGEST`."""
     results = {}
+    known = SETTINGS | values
     for name, kind, drawn, rounding in chain:
         try:
-            exact = drawn.compute(SETTINGS | values | results)
+            exact = drawn.compute(known)
         except (NoValueError, ZeroDivisionError):
             return None
         results[name] = round_exactly(exact, kind, rounding)
         if abs(results[name]) > LARGEST[kind]:
             raise OverflowError
+        if rounding or kind == "rupiah" or results[name].denominator == 1:
+            known[name] = results[name]
+        else:  # a ratio is only shown with ten places
+            known[name] = exact * 100 if kind == "persen" else exact
     return results
 
 
@@ -98,6 +104,7 @@ def test_random_signed_expressions_equal_exact_fractions(seed, tmp_path):
             results[name] = name
         sops.append(build_signed_sop(f"s{number}", results, chain[2][0]))
     engines = load_engines(tmp_path, koleksi=[LIST], parameter=PARAMETERS, fakta=facts, sop=sops)
+    engines = [pin(engine) for engine in engines]  # some drawn numbers are multiples of a percentage
 
     outcomes = Counter()
     for sop, chain in chains.items():
