@@ -126,7 +126,8 @@ class _FormulaParser:
         if isinstance(how, ExpressionFormula) and how.older is not None:
             how = how.older
         if isinstance(how, OlderFormula):
-            return evolve(value, how=translate_formula(how, value.name, names, self._rates))
+            translated = translate_formula(how, value.name, names, self._rates)
+            return evolve(value, how=self._doubt_units(translated, value.name))
         if not isinstance(how, ExpressionFormula) or not self._is_due(how):
             return value
         try:

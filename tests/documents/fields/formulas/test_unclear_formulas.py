@@ -111,3 +111,18 @@ def test_a_paper_with_another_field_file_is_issued(office):
 def test_a_dotted_number_in_a_tag_fails_the_check_and_marks_its_paper(office, checked):
     assert any("tag-titik.docx" in line and "`150000`" in line for line in checked[1].splitlines())
     assert any("`150000`" in str(warning) for warning in render_paper(office, "tag-titik").peringatan)
+
+
+@pytest.mark.parametrize(
+    "formula",
+    [
+        "nilai: fakta.awal + parameter.tenggang hari kerja",
+        "tanggal: {sesudah: fakta.awal, hari: parameter.tenggang, hari_kerja: true}",
+    ],
+)
+def test_a_formula_cannot_follow_a_unit_that_changes_on_a_day(tmp_path, formula):
+    change = "{sejak: 2030-01-01, dasar_hukum: SK 1/2030, parameter: [{id: tenggang, satuan: hari kerja, nilai: 7}]}"
+    papers = {"nota": ("{{ batas | tanggal }}", f"turunan:\n  batas:\n    {formula}\n")}
+    office = Office.open(write_trial_office(tmp_path / "kantor", papers, {"aturan/ubah.yaml": change}))
+    with pytest.raises(InputError, match="berubah menurut tanggal"):
+        render_paper(office, "nota", final=True)
