@@ -174,7 +174,7 @@ def _check_bare_fields(office: OfficeParts) -> list[Problem]:
 def _check_calculations(office: OfficeParts, report: Report) -> None:
     """Report unclear formulas, those that ignore holidays, and sources that nobody can type."""
     templates = office.templates
-    report.problems += dict.fromkeys(value.fault for value in templates.fields.list_derived() if value.fault)
+    report.problems += templates.fields.faults.values()
     report.warnings += list_weekday_formulas(templates)
     for regulation in report.regulations:
         report.problems += find_unknown_sources(regulation, templates.fields)

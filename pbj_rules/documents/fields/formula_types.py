@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cached_property, partial
 from pathlib import Path
@@ -18,6 +18,7 @@ from pbj_rules.documents.fields.formulas.older import OlderFormula
 from pbj_rules.documents.fields.formulas.parsing import parse_formula, translate_formula
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts
 from pbj_rules.documents.fields.names import given_to, name_revision_inputs, package_name, scoring_names, shared_names
+from pbj_rules.engine.evaluation.negatives import UNSIGNED_KINDS, list_expected_negatives
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.tree import BARE, Kind, Type, symbols_of
 from pbj_rules.engine.regulation.library import in_force, shipped_regulations
@@ -49,6 +50,7 @@ def copy_shipped_trees(fields: Fields, shipped: Fields) -> Fields:
     for value in shipped.list_derived():
         if isinstance(value.how, ExpressionFormula):
             parsed[value.how.written_at, value.name] = value.how
+    originals = {(Path(file or "").name, name) for (file, _), name in parsed}
 
     def copy_trees(derived: tuple[Derived, ...], _names: object = None) -> tuple[Derived, ...]:
         copied = []
@@ -58,6 +60,9 @@ def copy_shipped_trees(fields: Fields, shipped: Fields) -> Fields:
                 how = evolve(how, derived=copy_trees(how.derived))
             elif isinstance(how, ExpressionFormula) and (same := parsed.get((how.written_at, value.name))):
                 how = evolve(how, tree=same.tree, result=same.result)
+            elif isinstance(how, ExpressionFormula | OlderFormula):
+                copied.append(evolve(value, is_copy=(Path(how.written_at[0] or "").name, value.name) in originals))
+                continue
             copied.append(value if how is value.how else evolve(value, how=how))
         return tuple(copied)
 
@@ -103,7 +108,8 @@ class _FormulaParser:
         names = dict(get_names())
         for head in self._rule_heads & names.keys():
             names[head] = self._add_types(names[head], head)
-        return self._parse_in_order(derived, names)
+        parsed = self._parse_in_order(derived, names)
+        return parsed if self.is_shipped else _mark_unsigned(parsed, _list_expected(parsed))
 
     def _is_due(self, how: Formula) -> bool:
         return _is_own(how) or (self.is_shipped and isinstance(how, ExpressionFormula))
@@ -234,3 +240,24 @@ def _list_decided_types(law: Regulation) -> Iterator[tuple[str, Type]]:
             if f"hasil.{name}" not in results or results[f"hasil.{name}"].unit == BARE:  # a 0 beside an amount
                 results[f"hasil.{name}"] = getattr(tree, "type", Type(Kind.FLAG))
     yield from results.items()
+
+
+def _list_expected(derived: Sequence[Derived]) -> set[str]:
+    """Return the names that may be negative: a formula tests them for it, or they stand for a shipped one."""
+    values = [inner for value in derived for inner in value.list_with_columns()]
+    trees = [value.how.tree for value in values if isinstance(value.how, ExpressionFormula)]
+    tested = {name.rpartition(".")[2] for name in list_expected_negatives(trees)}
+    return tested | {value.name for value in values if value.is_copy}
+
+
+def _mark_unsigned(derived: Sequence[Derived], expected: Collection[str]) -> tuple[Derived, ...]:
+    """Return formulas whose own amounts and counts are doubted below zero, as those of a rule are."""
+    marked = []
+    for value in derived:
+        how = value.how
+        if isinstance(how, Each):
+            how = evolve(how, derived=_mark_unsigned(how.derived, expected))
+        elif isinstance(how, ExpressionFormula) and _is_own(how) and how.result.type is not None:
+            how = evolve(how, is_unsigned=how.result.type.kind in UNSIGNED_KINDS and value.name not in expected)
+        marked.append(value if how is value.how else evolve(value, how=how))
+    return tuple(marked)

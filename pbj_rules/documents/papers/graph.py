@@ -132,6 +132,7 @@ class ValueGraph:
         """Run something that reads values of this graph."""
         tracked = track(read, *arguments)
         problems = [*self.variables.common.problems, *self.problems.select(tracked.dependencies)]
+        problems += self.fields.select_faults(tracked.dependencies)
         return Computation(tracked.value, tracked.dependencies, list(tracked.origins), list(dict.fromkeys(problems)))
 
     def build_context(self, production: Production, read: Collection[str]) -> Computation[dict[str, Any]]:
@@ -141,7 +142,12 @@ class ValueGraph:
         """
         self.blanks.met.clear()
         node = self.get_paper(production.id, production.number, production)
-        return self.compute(node.build_context, read)
+        context = self.compute(node.build_context, read)
+        if not self.fields.faults:
+            return context
+        needed = self.compute(self.note_variables, production, read).problems
+        unneeded = set(self.fields.faults.values()).difference(needed)
+        return evolve(context, problems=[problem for problem in context.problems if problem not in unneeded])
 
     def note_variables(self, production: Production, names: Iterable[str]) -> None:
         """Make the running computation rest on variables of a paper, as a template that names them does."""

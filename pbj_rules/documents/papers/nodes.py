@@ -18,6 +18,7 @@ from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.papers.case_variables import CaseVariables
 from pbj_rules.documents.papers.sources import (
     Assumption,
+    NegativeResult,
     ValueSource,
     find_assumptions,
     is_listed,
@@ -135,10 +136,8 @@ class Node(ABC):
 
         return _Operands((), read_operand)
 
-    def _make_blank(self, formula: Derived, reason: str, problem: Problem | None = None) -> Blank:
-        """Return the blank of a formula that has no value. A problem also stops the papers that read it."""
-        if problem is not None:
-            self.problems.add(self.paper, formula.name, [problem])
+    def _make_blank(self, formula: Derived, reason: str) -> Blank:
+        """Return the blank of a formula that has no value."""
         return self.variables.common.blanks.blank(self._locate(formula.name), formula.title, reason=reason)
 
     def _compute(self, name: str) -> Any:
@@ -197,6 +196,9 @@ class Node(ABC):
         rows = self._complete_table(name, given)
         value = formula.resolve(given, self._get_scope(self._order[name])) if rows is None else rows
         is_used = (formula.widens or rows is not None or not is_known(given)) and is_known(value)
+        if is_used and formula.doubts_negatives:
+            for negative in formula.list_negatives(value):
+                note_origins(NegativeResult(self._locate(name), None, negative))
         return self._complete(entry, value) if entry and name in self.usual else value, formula if is_used else None
 
     def _fill(self, name: str) -> Any:

@@ -102,6 +102,16 @@ class Guess(Assumption):
     __slots__ = ()
 
 
+class NegativeResult(Assumption):
+    """An own formula's amount or count below zero. ``value`` is its name and its number as printed."""
+
+    __slots__ = ()
+
+    @property
+    def proposals(self) -> Mapping[str, Any]:
+        return {}
+
+
 def outline_source(source: ValueSource) -> ValueSource:
     """Return the part of a source that stays true until its paper reads a changed value.
 

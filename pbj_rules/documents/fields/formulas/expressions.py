@@ -52,6 +52,7 @@ class ExpressionFormula(Formula):
         result: What its value stands for.
         fault: What is unclear about it.
         older: The formula of an earlier release that it translates.
+        is_unsigned: It is an own amount or count, and no formula beside it expects it below zero.
     """
 
     text: str = key(Text(longest=2_000, meaning="hitungan, mis. `1,5% dari neto`"), name="nilai")
@@ -65,6 +66,7 @@ class ExpressionFormula(Formula):
     result: Value = ANYTHING
     fault: Problem | None = None
     older: Formula | None = None
+    is_unsigned: bool = False
 
     def uses(self) -> Iterator[Use]:
         yield from self._uses

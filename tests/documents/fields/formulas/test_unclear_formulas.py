@@ -3,7 +3,10 @@
 import pytest
 
 from pbj_rules import InputError, Office
-from tests.documents.fields.formulas.offices import read_line, render_paper, run_command, write_trial_office
+from pbj_rules.app.desk import Desk
+from pbj_rules.runtime.resources import samples_directory
+from tests.app.packages_in_work import WHO
+from tests.documents.fields.formulas.offices import build_case, read_line, render_paper, run_command, write_trial_office
 
 # By the id of its paper: a formula, and a part of the clear spelling.
 FORMULAS = {
@@ -64,6 +67,7 @@ PAPERS = {
     "tag-titik": ("{{ fakta.harga + 150.000 }}", ""),
     "nota-lain": build_paper("nilai: fakta.harga kali parameter.ppn"),
     "nota-lanjutan": ("{{ lanjutan | rupiah }}", BESIDE),
+    "nota-benar": ("{{ benar | rupiah }}", BESIDE),
 }
 
 
@@ -104,8 +108,9 @@ def test_a_paper_that_reads_it_through_another_formula_is_refused(office):
         render_paper(office, "nota-lanjutan", final=True)
 
 
-def test_a_paper_with_another_field_file_is_issued(office):
-    assert read_line(render_paper(office, "nota-lain", final=True)) == "Rp12.210.000,00"
+@pytest.mark.parametrize("paper", ["nota-lain", "nota-benar"])
+def test_a_paper_that_does_not_need_it_is_issued(office, paper):
+    assert read_line(render_paper(office, paper, final=True)) == "Rp12.210.000,00"
 
 
 def test_a_dotted_number_in_a_tag_fails_the_check_and_marks_its_paper(office, checked):
@@ -126,3 +131,24 @@ def test_a_formula_cannot_follow_a_unit_that_changes_on_a_day(tmp_path, formula)
     office = Office.open(write_trial_office(tmp_path / "kantor", papers, {"aturan/ubah.yaml": change}))
     with pytest.raises(InputError, match="berubah menurut tanggal"):
         render_paper(office, "nota", final=True)
+
+
+def test_an_unclear_scoring_refuses_only_a_case_with_bids(tmp_path):
+    scoring = "penilaian: {turunan: {ambang: {nilai: hps kali 80% dibagi 100}}}"
+    office = Office.open(write_trial_office(tmp_path / "kantor", {"nota": ("Isi", "")}, {"isian.yaml": scoring}))
+    assert read_line(render_paper(office, "nota", final=True)) == "Isi"
+    for _ in ("first", "cached"):
+        with pytest.raises(InputError, match=r"rumus `ambang` tidak jelas.*tulis `100%`"):
+            office.render(samples_directory() / "mulai/kuorum-terpenuhi.yaml", only=["bahp"])
+
+
+def test_a_check_that_needs_it_refuses_the_case_and_holds_a_stored_paper(tmp_path):
+    check = "pemeriksaan: [{id: mahal, tingkat: salah, dasar: [hitungan], bila: nota.lanjutan > Rp1, pesan: Mahal.}]"
+    papers = {"nota": ("{{ benar | rupiah }}", BESIDE)}
+    folder = write_trial_office(tmp_path / "kantor", papers, {"aturan/mahal.yaml": check})
+    with pytest.raises(InputError, match="rumus `salah` tidak jelas"):
+        render_paper(Office.open(folder), "nota", final=True)
+
+    desk = Desk.open(folder)
+    with pytest.raises(InputError, match="rumus `salah` tidak jelas"):
+        desk.issue(desk.begin(build_case("nota"), WHO).id, WHO, "nota")
