@@ -84,7 +84,7 @@ def read_cost_plan(target: Target, text: str) -> None:
     tables = Headings(None, target).find_tables(load_source(text), account)
     read_rows(target, tables[:1], account)
     assert account.total is not None
-    assert not account.gap
+    assert not account.questions
 
 
 def long_sop(home: Path, size: int) -> Engine:

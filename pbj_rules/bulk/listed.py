@@ -14,7 +14,7 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.bulk.columns import case_of_json
-from pbj_rules.bulk.listed_marks import MARKS, REVOKED_ON, RowMarks
+from pbj_rules.bulk.listed_marks import MARKS, REVOKED_ON, STATUS_DAYS, RowMarks
 from pbj_rules.bulk.listed_periods import PERIOD, Periods
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
@@ -34,8 +34,7 @@ from pbj_rules.inputs import Node, node_from_python, read_file
 from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
 from pbj_rules.runtime.file_names import is_litter
 from pbj_rules.runtime.resources import sort_paths
-from pbj_rules.values.formatting import angka
-from pbj_rules.values.npwp import parse_mask
+from pbj_rules.values.npwp import parse_mask, parse_npwp
 
 __all__ = ["PLACES", "read_blacklist"]
 
@@ -70,8 +69,6 @@ def read_blacklist(
     if not entries:
         message, remedy = "daftar hitam ini kosong: tidak ada entri yang terbaca", "unduh lagi daftarnya"
         raise InputError.of(message, account.file, remedy=remedy, kode="daftar-hitam-kosong")
-    if unknown := sorted({entry["status"] for entry in entries if parse_status(entry.get("status")) is None}):
-        account.note(f"Status yang tidak dikenal, dan akan ditanyakan: {', '.join(unknown[:_EXAMPLES])}.")
     return Blacklist.of(entries, day, account.refused), account
 
 
@@ -98,6 +95,8 @@ def _read_node(node: Node, path: Path, account: Account) -> Iterator[Entry]:
     """One entry, or a list of them, as a case file has it."""
     entries = parse_shape(TupleOf(ENTRY), node if isinstance(node.value, list) else Node([node]), str(path))
     account.take(count=len(entries))
+    if unknown := sorted({entry["status"] for entry in entries if parse_status(entry.get("status")) is None}):
+        account.note(f"Status yang tidak dikenal, dan akan ditanyakan: {', '.join(unknown[:_EXAMPLES])}; periksa.")
     yield from entries
 
 
@@ -107,7 +106,6 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
         # Any table of firms has names and NPWPs; taking the wrong file would replace the real list.
         message, remedy = "tabel ini tidak menyebut masa sanksi", "beri judul `mulai` dan `selesai` pada kolomnya"
         raise InputError.of(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")
-    damaged = 0
     read = {table.sheet.name: {row.line for row in table.header.rows} for table in tables}
     for table in tables:
         periods = Periods.of(table)
@@ -126,16 +124,25 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
                 over = parse_status(entry.get("status")) in ("berakhir", "dibatalkan")  # then nothing is missed
                 (account.skip if over else account.refuse)(row.line, "tanpa nama dan tanpa NPWP", record.sheet)
                 continue
-            account.take(record.sheet)
-            reversed_days = entry.get("selesai", date.max) < entry.get("mulai", date.min)
-            if (record.problems or reversed_days) and (damaged := damaged + 1) <= _EXAMPLES:
-                reason = record.problems[0].message if record.problems else "sanksinya selesai sebelum mulai"
-                account.note(f"Baris {row.line}{f' lembar “{record.sheet}”' if record.sheet else ''}: {reason}.")
-            yield _complete_entry(entry | marks.read(row))
-    if damaged:
-        account.note(f"{angka(damaged)} baris tidak terbaca utuh, tetapi diambil: yang meragukan akan ditanyakan.")
+            entry = dict(_complete_entry(entry | marks.read(row, entry)))
+            if "\ufffd" in entry["nama"] and not parse_npwp(entry.get("npwp", "")):  # nothing may match it
+                account.refuse(row.line, "namanya rusak (\ufffd), dan NPWP-nya tidak utuh", record.sheet)
+            else:
+                account.take(record.sheet)
+                if reason := _describe_damage(record, entry):
+                    account.doubt(row.line, f"{reason}, jadi akan ditanyakan", record.sheet)
+            yield entry
     for sheet in source.sheets:
         yield from _salvage_sheet(sheet, read.get(sheet.name), account)
+
+
+def _describe_damage(record: Record, entry: Entry) -> str:
+    """Return why a row that is taken is doubtful; empty if it is whole."""
+    if record.problems:
+        return record.problems[0].message
+    if entry.get("selesai", date.max) < entry.get("mulai", date.min):
+        return "sanksinya selesai sebelum mulai"
+    return f"status “{entry['status']:.40}” tidak dikenal" if parse_status(entry.get("status")) is None else ""
 
 
 def _salvage_sheet(sheet: Sheet, read: Collection[int] | None, account: Account) -> Iterator[Entry]:
@@ -162,6 +169,10 @@ def _convert_record(record: Record) -> dict[str, Any]:
         entry["tanggal_status"] = entry.pop(REVOKED_ON)
     if "status" in record.cells and "status" not in entry:
         entry["status"] = "tidak terbaca"
+    unread = [record.cells[place] for place in STATUS_DAYS if place in record.cells and place not in record.values]
+    if unread and parse_status(entry.get("status")) == "dibatalkan":  # without its day, it would never have counted
+        entry["status"] += f" {cell_text(unread[0])}"
+        entry.pop("tanggal_status", None)
     return entry
 
 
@@ -184,6 +195,8 @@ def _complete_entry(entry: dict[str, Any]) -> Entry:
     checked, problems = read_shape(ENTRY, Node(nodes), None)
     if problems:  # such as 31 December 9999 for "no end"
         refused = {problem.path for problem in problems}
+        if "tanggal_status" in refused and parse_status(entry.get("status")) == "dibatalkan":
+            entry = entry | {"status": f"{entry['status']} {entry['tanggal_status']}"}
         return _complete_entry({key: value for key, value in entry.items() if key not in refused})
     return dict(checked)
 

@@ -55,5 +55,6 @@ class Periods:
     def _read_day(self, text: str) -> date | None:
         with suppress(ParseError):
             return parse_date(text, self.convention)
-        is_day_first = self.convention.date_order == DAY_FIRST
-        return find_date(text).day if is_day_first else None  # among other words, only the Indonesian order is read
+        # Among other words, only the Indonesian order is read. A second date may be an extension.
+        days = find_date(text).days if self.convention.date_order == DAY_FIRST else ()
+        return days[0] if len(days) == 1 else None

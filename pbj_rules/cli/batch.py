@@ -264,8 +264,9 @@ def _record_outcomes(task: Task, written: Iterable[bytes], pieces: Iterator[Piec
 
 def _show_account(task: Task) -> None:
     if isinstance(task.source, CaseTable):
-        totals, *details = task.source.account.lines()
-        for line in (f"{task.source.path.name}: {totals}", *(f"  {one}" for one in details), ""):
+        account = task.source.account
+        details = (*account.list_open(), *account.list_details())
+        for line in (f"{task.source.path.name}: {account.counts}", *(f"  {detail}" for detail in details), ""):
             print(printable(line))
 
 

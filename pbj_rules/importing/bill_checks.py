@@ -24,8 +24,10 @@ from pbj_rules.values.money import Money
 __all__ = [
     "check_closing",
     "check_columns",
+    "check_difference",
     "check_discounts",
     "check_left_out",
+    "check_lost_discounts",
     "check_overhead",
     "check_rows",
     "check_scale",
@@ -51,7 +53,7 @@ class _Priced(NamedTuple):
 
 
 def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: bool) -> Iterator[str]:
-    """Yield notes on whether volume times price gives each amount, and on recomputed, unreadable or empty rows.
+    """Yield notes on whether volume times price gives each amount, and on recomputed or empty rows.
 
     ``taxed``: the amounts include a tax. ``agrees``: the items add up to the file's totals.
     """
@@ -64,7 +66,6 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: b
     elif checked and not empty:
         yield f"Volume kali harga satuan cocok dengan jumlahnya di {len(checked)} baris."
     yield from _describe_recomputed(priced, is_doubted=bool(checked) and not agrees)
-    yield from _describe_unread(sums.items)
     if empty:
         yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
 
@@ -129,12 +130,6 @@ def _describe_recomputed(rows: Sequence[_Priced], *, is_doubted: bool) -> Iterat
         yield f"Jumlah harga yang kosong di baris {_name(blanks)} dihitung dari volume dan harga satuan{doubt}."
 
 
-def _describe_unread(items: Sequence[Line]) -> Iterator[str]:
-    unread = [item for item in items if item.record.problems]
-    if unread:
-        yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
-
-
 def check_columns(columns: BillColumns, sums: Sums) -> Iterator[str]:
     """Yield a warning for each of: a rival column of amounts, no column of descriptions, unused columns of figures.
 
@@ -174,17 +169,20 @@ def _name_columns(table: Table, columns: Sequence[int]) -> str:
     return ", ".join(f"“{table.headings[column]:.40}” (ke-{column + 1})" for column in columns)
 
 
-def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *, is_alone: bool) -> Iterator[str]:
-    """Yield at most one note: the items match the file's totals, differ from them, or have no total to match.
+def check_difference(table: Table, sums: Sums, total: FileTotal | None, *, is_alone: bool) -> Iterator[str]:
+    """Yield how the items differ from the table's totals.
 
-    ``net``: their sum as stored. ``is_alone``: no other table is read. A missed grand total is then left to
-    `Account.gap`, so that it is not reported twice.
+    ``is_alone``: no other table is read. A missed grand total is then asked about once the rows are ticked.
     """
+    if sums.difference and not (is_alone and _is_about_own_total(sums, total, table)):
+        yield sums.difference
+
+
+def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money) -> Iterator[str]:
+    """Yield at most one note: the items match the file's totals, or have none to match. ``net``: their stored sum."""
     if sums.difference:
-        is_said_by_gap = is_alone and _is_about_own_total(sums, total, table)
-        if not is_said_by_gap:
-            yield sums.difference
-    elif total is not None:
+        return
+    if total is not None:
         if adds_up(total, net):
             yield f"Butirnya cocok dengan jumlah yang tertulis di {total.locate([table.sheet.name])}."
     elif sums.in_parts:
@@ -254,18 +252,23 @@ def check_overhead(sums: Sums) -> Iterator[str]:
             )
 
 
-def check_discounts(cuts: Sequence[Stated], taken: Sequence[Stated]) -> Iterator[str]:
-    """Yield a note for each of the first few discount rows (``cuts``), saying whether it was taken.
-
-    ``taken``: those that fill the paper's discount field. The others must be entered by hand.
-    """
+def check_discounts(cuts: Sequence[Stated]) -> Iterator[str]:
+    """Yield a note for each of the first few discounts that fill the paper's own field."""
     for cut in cuts[:_EXAMPLES]:
-        said = f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)}"
-        if cut in taken:
-            yield f"{said}, dan mengisi diskon naskahnya; periksa apakah itu memang potongan harga."
-        else:
-            remedy = "ketik diskon sebelum PPN pada isian diskon naskahnya bila ada, atau turunkan harga satuannya"
-            yield f"{said} dan tidak diambil; periksa, dan {remedy}."
+        yield f"{_name_discount(cut)}, dan mengisi diskon naskahnya; periksa apakah itu memang potongan harga."
+
+
+def check_lost_discounts(cuts: Sequence[Stated], net: Money) -> Iterator[str]:
+    """Yield one question about the discounts for which the paper has no field. ``net``: the sum of the items."""
+    if cuts:
+        named = "; ".join(map(_name_discount, cuts[:_EXAMPLES]))
+        sums = f"Butirnya {rupiah(net)}, bukan {rupiah(net - sum(cut.amount for cut in cuts))}"
+        remedy = "ketik diskon sebelum PPN pada isian diskon naskahnya bila ada, atau turunkan harga satuannya"
+        yield f"{named} dan tidak diambil. {sums}; periksa, dan {remedy}."
+
+
+def _name_discount(cut: Stated) -> str:
+    return f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)}"
 
 
 def check_scale(table: Table, sums: Sums, remarks: Sequence[str]) -> Iterator[str]:

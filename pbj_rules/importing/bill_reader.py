@@ -11,8 +11,9 @@ from attrs import evolve, frozen
 
 from pbj_rules.importing import bill_checks
 from pbj_rules.importing.bill_columns import locate_roles, map_places
+from pbj_rules.importing.bill_questions import BillQuestions, TaxRule, add_tax
 from pbj_rules.importing.bill_rows import BillRows, Skips, classify_rows, read_row_numbers
-from pbj_rules.importing.bill_taxes import check_tax, find_tax
+from pbj_rules.importing.bill_taxes import check_tax, find_tax, wants_tax
 from pbj_rules.importing.descriptions import Label, join_descriptions
 from pbj_rules.importing.file_totals import adds_up, find_total, find_uncharged, list_hidden, list_unpriced
 from pbj_rules.importing.item_values import (
@@ -23,12 +24,12 @@ from pbj_rules.importing.item_values import (
     store_item,
 )
 from pbj_rules.importing.sections import find_sections
-from pbj_rules.importing.subtotals import Line, Stated, Sums, find_items
+from pbj_rules.importing.subtotals import Closing, Line, Stated, Sums, find_closing_rows, find_items
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Doubt, cell_text
 from pbj_rules.importing.tables.layout import Role
 from pbj_rules.importing.tables.reader import HIDDEN_ROWS, Record, Table
-from pbj_rules.importing.tables.rows import SECTION, is_section_number
+from pbj_rules.importing.tables.rows import SECTION, TOTAL, is_section_number
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 
@@ -113,26 +114,82 @@ class _Reading(NamedTuple):
     totals: _Totals
 
 
-def read_bill(table: Table, account: Account, *, one_of_several: bool = False, takes_discount: bool = False) -> Bill:
-    """Read a table as a bill, and record its skipped rows, its discounts and the checks' notes in ``account``.
+def read_bill(
+    table: Table,
+    account: Account,
+    *,
+    one_of_several: bool = False,
+    takes_discount: bool = False,
+    rule: TaxRule | None = None,
+) -> Bill:
+    """Read a table as a bill, and record its skipped rows, its discounts, its questions and its notes in ``account``.
 
     ``one_of_several``: other tables are read too, so each note names its sheet.
-    ``takes_discount``: the paper has a field for a discount before tax.
+    ``takes_discount``: the paper has a field for a discount before tax. ``rule``: how it computes its PPN.
     """
+    questions = BillQuestions(account, f"Lembar “{table.sheet.name}”: " if one_of_several else "", rule)
     columns = prove_columns(table)
-    rows = classify_rows(columns, read_row_numbers(table))
-    charges = _judge_rows(columns.table, rows)
-    items = _describe_items(columns.table, rows, charges)
+    rows, charges = _read_rows(columns, questions)
     totals = _settle_totals(columns, rows, charges.sums)
+    rows, totals = _ask_about_tax(columns, rows, charges.sums, totals, questions)
+    items = _describe_items(columns.table, rows, charges)
     reading = _Reading(columns, rows, charges, items, totals)
     bill = _build_bill(reading)
 
     _record_rows(reading, account, takes_discount=takes_discount)
-    notes = _list_notes(reading, bill, is_alone=not one_of_several, takes_discount=takes_discount)
-    prefix = f"Lembar “{table.sheet.name}”: " if one_of_several else ""
-    for note in notes:
-        account.note(prefix + note)
+    for text in _list_differences(reading, is_alone=not one_of_several, takes_discount=takes_discount):
+        questions.ask(text)
+    for note in _list_notes(reading, bill, takes_discount=takes_discount):
+        account.note(questions.prefix + note)
     return bill
+
+
+def _read_rows(columns: BillColumns, questions: BillQuestions) -> tuple[BillRows, _Charges]:
+    """Tell the rows apart. If the amounts show totals or taxes among the items, do so again with those."""
+    table, places = columns.table, map_places(columns.table.fields)
+    numbers = read_row_numbers(table)
+    rows = classify_rows(columns, numbers)
+    charges = _judge_rows(table, rows)
+    if Role.DESCRIPTION not in places:
+        return rows, charges
+    totals = {line for line, reason in charges.reasons.items() if reason == TOTAL}
+    lines = [*charges.sums.items, *(line for line in rows.lines if line.record.line in totals)]
+    asked: set[int] = set()
+
+    def is_item(closing: Closing) -> bool:
+        asked.add(closing.row.line)
+        return questions.is_item(closing, totals=totals, is_counted=charges.sums.whole is not None)
+
+    closing = find_closing_rows(lines, rows.stated, rows.cuts, places, is_item)
+    if any(row.is_tax or row.line not in totals for row in closing):
+        rows = classify_rows(columns, numbers, closing)
+        charges = _judge_rows(table, rows)
+    told = tuple(f"Baris {line} (" for line in asked)  # one row gives one message
+    return rows, evolve(charges, notes=[note for note in charges.notes if not note.startswith(told)])
+
+
+def _ask_about_tax(
+    columns: BillColumns, rows: BillRows, sums: Sums, totals: _Totals, questions: BillQuestions
+) -> tuple[BillRows, _Totals]:
+    """Ask about a tax that the paper would leave out or count twice. Return the rows and totals as answered."""
+    if not totals.tax_doubts:
+        return rows, totals
+    doubt, net = " ".join(totals.tax_doubts), totals.net
+    taxed = find_tax(sums, rows.stated, rows.cuts, net) if wants_tax(columns.table) else None
+    if taxed is None or taxed[0] != net or columns.is_taxed:
+        paper = questions.rule(net) if questions.rule and not wants_tax(columns.table) else None
+        stated = max([net, *(row.amount for row in rows.stated if not row.is_tax)])
+        shown = paper.total if paper else net
+        both = f"Total tabel {rupiah(stated)}, tetapi naskah akan memuat {rupiah(shown)}. " if stated != shown else ""
+        questions.ask(both + doubt)
+        return rows, totals
+    factor = questions.ask_added_tax(doubt, *taxed)
+    if factor is None:
+        return rows, totals
+    places = map_places(columns.table.fields)
+    rows = evolve(rows, stored={line: add_tax(item, places, factor) for line, item in rows.stored.items()})
+    total = totals.stated and totals.stated._replace(amount=sum(taxed), tax=0, doubts=())
+    return rows, _Totals(rows.add_stored(sums.items), total, None, ())
 
 
 def _judge_rows(table: Table, rows: BillRows) -> _Charges:
@@ -293,7 +350,17 @@ def _list_cuts_before_tax(reading: _Reading) -> list[Stated]:
     return [cut for cut in reading.rows.cuts if cut.line < first_tax]
 
 
-def _list_notes(reading: _Reading, bill: Bill, *, is_alone: bool, takes_discount: bool) -> Iterator[str]:
+def _list_differences(reading: _Reading, *, is_alone: bool, takes_discount: bool) -> Iterator[str]:
+    """Yield each way in which the paper's total would not be the table's."""
+    columns, rows, charges, _, totals = reading
+    for line, cell in rows.unread.items():
+        yield f"Jumlah di baris {line} tidak terbaca (“{cell:.40}”); periksa apakah butirnya {rupiah(totals.net)}."
+    yield from bill_checks.check_difference(columns.table, charges.sums, totals.stated, is_alone=is_alone)
+    taken = _list_cuts_before_tax(reading) if takes_discount else []
+    yield from bill_checks.check_lost_discounts([cut for cut in rows.cuts if cut not in taken], totals.net)
+
+
+def _list_notes(reading: _Reading, bill: Bill, *, takes_discount: bool) -> Iterator[str]:
     """Yield what a person is told about a bill: how it was read, what agrees, and what to check."""
     columns, rows, charges, _, totals = reading
     table = columns.table
@@ -306,11 +373,10 @@ def _list_notes(reading: _Reading, bill: Bill, *, is_alone: bool, takes_discount
     yield from bill_checks.check_rows(sums, places, taxed=columns.is_taxed, agrees=sums.agrees or totals.agree)
     yield from bill_checks.check_closing(sums, rows.stated)
     yield from bill_checks.check_left_out(charges.left_out, list_hidden(table), places)
-    yield from bill_checks.check_total(table, sums, totals.stated, totals.net, is_alone=is_alone)
+    yield from bill_checks.check_total(table, sums, totals.stated, totals.net)
     if takes_discount:
         yield from bill_checks.check_overhead(sums)
-    yield from bill_checks.check_discounts(rows.cuts, _list_cuts_before_tax(reading) if takes_discount else [])
-    yield from totals.tax_doubts
+        yield from bill_checks.check_discounts(_list_cuts_before_tax(reading))
     yield from bill_checks.check_scale(table, sums, rows.list_remarks())
     if bill.repeats:
         yield "Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB."

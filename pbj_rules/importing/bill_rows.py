@@ -15,9 +15,10 @@ from pbj_rules.importing.products import Product, read_number
 from pbj_rules.importing.subtotals import Line, Stated
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.cells import BadCell, Cell, Row, cell_text
+from pbj_rules.importing.tables.currencies import FOREIGN_CURRENCY
 from pbj_rules.importing.tables.layout import Role
 from pbj_rules.importing.tables.reader import Record, Table
-from pbj_rules.importing.tables.rows import TOTAL, is_figure, is_ordinal
+from pbj_rules.importing.tables.rows import TAX, TOTAL, is_figure, is_ordinal
 from pbj_rules.importing.tables.vocabulary import is_blank, matches
 from pbj_rules.values.money import Money
 
@@ -47,6 +48,7 @@ class BillRows:
         stored: What a paper would keep of each of those, by line.
         stated: The totals and taxes. A tax at line 0 is the sum of a tax column.
         empty_taxes: The tax rows without an amount.
+        unread: The totals and taxes whose amount cannot be read, with the cell, by line.
         cuts: The discounts.
         skipped: The rows that do not look like data, by line.
         numbers: The running number of every row, by line.
@@ -58,6 +60,7 @@ class BillRows:
     stored: Mapping[int, StoredItem]
     stated: Sequence[Stated]
     empty_taxes: Sequence[Stated]
+    unread: Mapping[int, str]
     cuts: Sequence[Stated]
     skipped: Mapping[int, Row]
     numbers: Mapping[int, str]
@@ -75,13 +78,18 @@ class BillRows:
         return [" ".join(filter(None, map(cell_text, row.cells))) for row in rows]
 
 
-def classify_rows(columns: BillColumns, numbers: Mapping[int, str]) -> BillRows:
-    """Tell the rows of a bill apart. ``numbers``: as `read_row_numbers` gives them."""
+def classify_rows(columns: BillColumns, numbers: Mapping[int, str], closing: Sequence[Stated] = ()) -> BillRows:
+    """Tell the rows of a bill apart. ``numbers``: as `read_row_numbers` gives them.
+
+    ``closing``: totals and taxes that only their amounts have shown to be such.
+    """
     table = columns.table
     skips = Skips()
     candidates = list(_read_lines(table, numbers, skips))
     skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
-    closing_rows = list(_read_closing_rows(table, skipped))
+    closing_rows = sorted([*_read_closing_rows(table, skipped), *closing])
+    skips.by_line |= {row.line: TAX if row.is_tax else TOTAL for row in closing}
+    candidates = [line for line in candidates if line.record.line not in skips.by_line]
     filled_closing_rows = [row for row in closing_rows if row.amount]
 
     lines, cuts, totals_after_cuts = find_discounts(table, candidates, filled_closing_rows)
@@ -99,6 +107,7 @@ def classify_rows(columns: BillColumns, numbers: Mapping[int, str]) -> BillRows:
         stored=stored,
         stated=[*column_tax, *stated_rows],
         empty_taxes=[row for row in closing_rows if not row.amount],
+        unread=dict(_list_unread(table, skipped, reasons)),
         cuts=cuts,
         skipped=skipped,
         numbers=numbers,
@@ -167,6 +176,19 @@ def _read_stated(table: Table, row: Row) -> Stated | None:
     if amount or (is_tax and cell is None):
         return Stated(row.line, amount, " ".join(labels), is_tax)
     return None
+
+
+def _list_unread(table: Table, skipped: Mapping[int, Row], reasons: Mapping[int, str]) -> Iterator[tuple[int, str]]:
+    """A formula that was never calculated states nothing. An error or a spoilt figure does."""
+    place = map_places(table.fields).get(Role.AMOUNT)
+    for line, row in skipped.items():
+        record = table.converter.convert(row) if reasons[line] in (TOTAL, TAX) else None
+        if record is None or not any(problem.path == place for problem in record.problems):
+            continue
+        cell = record.cells[place or ""]
+        is_foreign = any(problem.kode == FOREIGN_CURRENCY for problem in record.problems)
+        if is_figure(cell) and not is_foreign and not re.search(r"^[=(-]|%$", cell_text(cell)):
+            yield line, cell_text(cell)
 
 
 def _list_labels(row: Row) -> list[str]:

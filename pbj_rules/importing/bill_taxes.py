@@ -11,11 +11,11 @@ from pbj_rules.importing.bill_columns import locate_roles
 from pbj_rules.importing.products import includes_tax
 from pbj_rules.importing.subtotals import Stated, Sums, is_near
 from pbj_rules.importing.subtotals.rounding import measure_gap
-from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.layout import Field, Role
 from pbj_rules.importing.tables.reader import Table
 from pbj_rules.values.money import Money, round_money
 
-__all__ = ["check_tax", "find_tax"]
+__all__ = ["check_tax", "find_tax", "wants_tax"]
 
 _TAX_BASE: Final = re.compile(r"(?i)\W*(?:dpp|dasar)")
 _EXEMPT: Final = re.compile(r"(?i)bebas|nihil|tidak (?:di)?(?:pungut|kena)|ditanggung|(?<![0-9.,])0 ?%")
@@ -42,9 +42,7 @@ def check_tax(
 
     ``remarks``: the bill's titles and notes. ``taxed``: its amounts include what a tax column adds.
     """
-    roles = locate_roles(table)
-    column = roles.get(Role.PRICE, roles.get(Role.AMOUNT))
-    field = None if column is None else table.fields[column]
+    field = _find_price_field(table)
     if field is None:
         return
     signs = _read_signs(table, sums, stated, remarks, taxed=taxed)
@@ -57,6 +55,18 @@ def check_tax(
             f"Harga dalam tabel sudah termasuk PPN ({source}), padahal naskah menghitung PPN sendiri; "
             "periksa, dan pakai harga sebelum PPN supaya pajaknya tidak terhitung dua kali."
         )
+
+
+def wants_tax(table: Table) -> bool:
+    """Return whether the paper takes prices with their tax."""
+    field = _find_price_field(table)
+    return field is not None and includes_tax(field.title)
+
+
+def _find_price_field(table: Table) -> Field | None:
+    roles = locate_roles(table)
+    column = roles.get(Role.PRICE, roles.get(Role.AMOUNT))
+    return None if column is None else table.fields[column]
 
 
 def _read_signs(

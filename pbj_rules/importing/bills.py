@@ -4,30 +4,29 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from itertools import islice
-from typing import Final, NamedTuple
+from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.importing.bill_columns import locate_roles
+from pbj_rules.importing.bill_questions import TaxRule
 from pbj_rules.importing.bill_reader import Bill, read_bill
 from pbj_rules.importing.bill_sheets import check_overlap
 from pbj_rules.importing.subtotals import is_near
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Row, cell_text
 from pbj_rules.importing.tables.layout import Field, Role
+from pbj_rules.importing.tables.questions import AS_READ
 from pbj_rules.importing.tables.reader import Record, Table
 from pbj_rules.importing.tables.rows import SECTION, is_figure
 from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.values.formatting import rupiah
-from pbj_rules.values.money import Money
 
 __all__ = [
     "SECTION_PLACE",
-    "PaperTax",
-    "TaxRule",
     "add_section",
     "assign_roles",
     "bill_aliases",
@@ -44,17 +43,6 @@ _AMOUNT: Final = Field("_jumlah", "rupiah", title="jumlah harga (tidak disimpan)
 _NAMED_SECTIONS: Final = 12
 _SAMPLE_ROWS: Final = 20
 _ROLES: Final = {role.value: role for role in Role} | {"kuantitas": Role.QUANTITY}
-
-
-class PaperTax(NamedTuple):
-    """The PPN and the grand total that a paper shows. ``title``: of the field in which another PPN can be typed."""
-
-    amount: Money
-    total: Money
-    title: str
-
-
-TaxRule = Callable[[Money], PaperTax | None]  # from the sum of the items
 
 
 def assign_roles(columns: Sequence[Field]) -> list[Field]:
@@ -172,14 +160,14 @@ def read_bills(
     tables: Sequence[Table], account: Account, rule: TaxRule | None = None, *, takes_discount: bool = False
 ) -> list[tuple[Table, Bill]]:
     """Return the bill of each table, and record the file's total for them all in ``account``."""
-    read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount)
+    read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount, rule=rule)
     bills = [(table, read(table, account)) for table in tables]
     bills = _name_sites(bills)
     overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
     for note in overlaps:
         account.note(note)
-    if rule and not overlaps and (note := _compare_tax([bill for _, bill in bills], rule)):
-        account.note(note)
+    if rule and not overlaps and (question := _compare_tax([bill for _, bill in bills], rule)):
+        account.ask(question, {AS_READ: "Ambil butirnya; PPN saya tentukan di naskahnya"})
     account.total = _find_common_total([bill for _, bill in bills]) or account.total
     return bills
 

@@ -149,8 +149,8 @@ def read_rows(
     guessed = guess_rows(target, tables, account)
     rows = apply_ticks(target, tables, guessed, account, answers.ticks)
     Limits(rows=row_limit(target)).check_size(len(rows), 0)
-    if account.total and target.is_bill:
-        account.gap = _describe_missed_total(account.total, rows, target, tables)
+    if account.total and target.is_bill and (gap := _describe_missed_total(account.total, rows, target, tables)):
+        account.ask(gap)
 
     if target.place == PACKAGES_PLACE:
         adjusted = _adjust_packages(rows, target, _read_package_defaults(tables, answers.agency, account))
@@ -172,7 +172,7 @@ def _admit_table(table: Table, target: Target, account: Account) -> Table:
     limits.check_size(row_count - _SPARE_ROWS, 0)
     if row_count > MAX_ROWS:  # reading so many rows takes seconds
         limits.check_size(_count_full_rows(table), 0)
-    return table
+    return table.ask_currency(account)
 
 
 def _count_full_rows(table: Table) -> int:
@@ -244,12 +244,23 @@ def _build_record(row: DataRow, values: Mapping[str, Any], *, is_ticked: bool) -
         row=read.line,
         value=written_value(with_values({}, values)),
         sheet=read.sheet,
-        faults=tuple(faults),
+        faults=_join_faults(faults),
         cancelled=is_cancelled(read.values),
         when=str(read.values.get(START, "")),
         is_ticked=is_ticked,
         recorded=_find_recorded_day(read.values),
     )
+
+
+def _join_faults(faults: Sequence[Fault]) -> tuple[Fault, ...]:
+    """Return one fault that tells all that is wrong with a row; none if nothing is."""
+    if len(faults) < 2:
+        return tuple(faults)
+    first, *others = faults
+    further = [fault for fault in others if fault.problem.message != first.problem.message]
+    message = "; ".join([first.problem.message, *(f"{fault.heading}: {fault.problem.message}" for fault in further)])
+    expected = "" if further else first.problem.expected
+    return (evolve(first, problem=evolve(first.problem, message=message, expected=expected)),)
 
 
 def _find_recorded_day(values: Mapping[str, Any]) -> str:
@@ -290,7 +301,8 @@ def validate_rows(
         if record.faults:
             faults += record.faults
         elif problems := _validate(office, head, slot, record.value):
-            faults += (Fault(record.row, titles.get(one.path, ""), one, record.sheet) for one in problems)
+            found = [Fault(record.row, titles.get(problem.path, ""), problem, record.sheet) for problem in problems]
+            faults += _join_faults(found)
         else:
             valid.append(record)
     return Incoming(tuple(valid), tuple(faults))

@@ -10,7 +10,8 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import BIDDERS, Entry, entry_at
 from pbj_rules.errors import InputError
-from pbj_rules.importing.bills import TaxRule, assign_roles
+from pbj_rules.importing.bill_questions import TaxRule
+from pbj_rules.importing.bills import assign_roles
 from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
 from pbj_rules.importing.tables.layout import Field
 from pbj_rules.importing.tables.vocabulary import choice_spellings

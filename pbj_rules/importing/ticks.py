@@ -14,7 +14,7 @@ from pbj_rules.importing.exports import excuse_mixed_kind
 from pbj_rules.importing.package_rows import read_package_rows
 from pbj_rules.importing.package_rows.lines import AGENCY
 from pbj_rules.importing.row_doubts import find_doubt, list_remark_columns
-from pbj_rules.importing.tables.account import Account, RowKey
+from pbj_rules.importing.tables.account import DOUBTED, Account, RowKey
 from pbj_rules.importing.tables.cells import Doubt
 from pbj_rules.importing.tables.reader import Record, Table
 from pbj_rules.importing.targets import PACKAGES_PLACE, Target
@@ -139,7 +139,7 @@ def _record_tick(row: DataRow, ticks: Mapping[RowKey, bool], account: Account) -
     if row.doubt and not row.proof:
         account.doubt(line, row.doubt.reason, sheet)
     if not row.is_ticked(ticks):
-        reason = "tidak dicentang" if row.key in ticks else "diragukan"
+        reason = "tidak dicentang" if row.key in ticks else DOUBTED
         account.skip(line, row.proof or reason, sheet)
 
 
@@ -155,7 +155,7 @@ def _withdraw_sums(account: Account) -> None:
     If the bill has a discount or PPN, add a note that these were computed from all its rows.
     """
     account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
-    if account.discounts or any("RAB menyebut PPN" in note for note in account.notes):
+    if account.discounts or any("RAB menyebut PPN" in question.text for question in account.questions):
         account.note("Diskon dan PPN dalam RAB dihitung dari semua barisnya; periksa apakah masih benar.")
 
 

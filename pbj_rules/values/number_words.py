@@ -9,13 +9,36 @@ from typing import Final
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.formatting import LARGEST, ONES, terbilang
 
-__all__ = ["SCALES", "find_decimals", "find_numbers", "parse_words", "split_words"]
+__all__ = [
+    "SCALES",
+    "find_decimals",
+    "find_numbers",
+    "is_fraction_word",
+    "is_number_word",
+    "parse_words",
+    "split_words",
+]
 
 SCALES: Final = {
     "ribu": 10**3, "rb": 10**3, "juta": 10**6, "jt": 10**6, "miliar": 10**9, "milyar": 10**9, "m": 10**9,
     "triliun": 10**12, "trilyun": 10**12,
 }  # fmt: skip
 _TIMES: Final = {"puluh": 10, "ratus": 100}
+_NUMERAL: Final = re.compile(
+    rf"(?:se)?(?:{'|'.join(scale for scale in SCALES if scale != 'm')}|puluh|belas|ratus)(?:an)?"
+    rf"|{'|'.join(ONES)}|koma|k|hundred|thousand|million"
+)
+_FRACTION: Final = re.compile(rf"setengah|separuh|separo|half|(?:se)?per(?:{'|'.join(ONES)}|sepuluh)")
+
+
+def is_number_word(word: str) -> bool:
+    """Return whether a lower-case word can be part of a number. `m` is left to the metre."""
+    return _NUMERAL.fullmatch(word) is not None or is_fraction_word(word)
+
+
+def is_fraction_word(word: str) -> bool:
+    """Return whether a lower-case word names a fraction, which may also follow the unit: `2 meter setengah`."""
+    return _FRACTION.fullmatch(word) is not None
 
 
 def split_words(text: str) -> tuple[str, str]:

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from decimal import Decimal
 from functools import lru_cache
 from math import prod
-from typing import Final
+from typing import Final, NamedTuple
 
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.convention import Convention, ParseError
+from pbj_rules.values.number_words import is_fraction_word, is_number_word, parse_words
 from pbj_rules.values.numbers import find_decimal_sign, format_number, is_ambiguous, parse_figures
 
-__all__ = ["describe_ambiguity", "find_figures", "normalize_quantity", "quantity_amount", "quantity_unit"]
+__all__ = [
+    "Factor", "describe_ambiguity", "find_figures", "list_factors", "normalize_quantity", "quantity_amount",
+    "quantity_unit",
+]  # fmt: skip
 
 # Not the digit of `m3`; but a unit may follow without a space.
 # An atomic group, because in Python before 3.11.5 a possessive `(…)*+` keeps part of a failed repetition.
@@ -22,6 +27,24 @@ _NUMBER: Final = (
 _MINUS: Final = r"[-\u2212][0-9]"
 _DASH: Final = r"[-\u2212\u2013\u2014]\s*(?=[0-9])"
 _TIMES: Final = r"(?<![^\W\d])[xX\u00d7*](?![^\W\d])"
+_FACTOR: Final = re.compile(rf"(?P<figures>(?>{_NUMBER}))?(?: ?(?P<fraction>[¼½¾⅛⅜⅝⅞]))?(?P<rest>.*)")
+_SPELT: Final = re.compile(r" ?\((?P<words>(?P<first>[a-z]+)(?: [a-z]+)*)\)", re.IGNORECASE)
+# What touches the figures has no digit but a metre's power, and is no zero that was typed as a letter.
+_UNIT_START: Final = re.compile(
+    r"$| ?(?:[%°'\"\u2019\u201d\u2032\u2033]|[(/] ?[^\W\d_])| [^\W\d_]"
+    r"|(?!o+\b)(?:[^\W\d_]+|[a-z]?m[1-3])(?!\w|[.,]\d)",
+    re.IGNORECASE,
+)
+# After a word, a number is a size if its own unit touches it: `sak 50kg`.
+_SIZE: Final = re.compile(rf"(?<=[a-zA-Z])\W+(?>{_NUMBER})[a-zA-Z][a-zA-Z0-9]*")
+_NAME: Final = re.compile(r"[a-z][a-z0-9]*", re.IGNORECASE)  # `A4` too
+
+
+class Factor(NamedTuple):
+    """A number of a quantity, and its unit, which may be empty."""
+
+    number: Decimal
+    unit: str
 
 
 def find_figures(text: str) -> list[str]:
@@ -32,21 +55,62 @@ def find_figures(text: str) -> list[str]:
 @lru_cache(1024)
 @use_own_arithmetic
 def quantity_amount(text: str) -> Decimal | None:
-    """Return the number of a quantity; None where it has none, or several that are no product.
+    """Return the number of a quantity; None unless every character is a number's or a unit's.
 
-    >>> [str(quantity_amount(text)) for text in ("1.250,5 m2", "2.5m3", "12 orang x 10 bulan", "3 atau 4")]
-    ['1250.5', '2.5', '120', 'None']
+    >>> [str(quantity_amount(text)) for text in ("1.250,5 m2", "2½m3", "12 orang x 10 bulan", "3 atau 4", "2 ribu")]
+    ['1250.5', '2.5', '120', 'None', 'None']
     """
-    parts = re.split(_TIMES, text)
-    factors = [_find_factor(part) for part in (parts if all(map(find_figures, parts)) else [text])]
-    if any(len(found) != 1 for found in factors):
-        return None
+    factors = list_factors(text)
+    return prod((factor.number for factor in factors), start=Decimal(1)) if factors else None
+
+
+@lru_cache(1024)
+@use_own_arithmetic
+def list_factors(text: str) -> tuple[Factor, ...]:
+    """Return the factors of a quantity such as `12 orang x 10 bulan`; none if it cannot be read whole."""
+    visible = text if text.isascii() else "".join(sign for sign in text if unicodedata.category(sign) != "Cf")
+    written = " ".join(visible.split()).removeprefix("'")
+    is_negative = re.match(_MINUS, written) is not None
+    written = re.sub(rf"^(?:{_DASH}|\+)|(?<=[0-9])\.$", "", written)
+    parts = re.split(_TIMES, written)
+    if not all(map(find_figures, parts)):  # `5 orang x bulan` has one factor
+        parts = [written]
     try:
-        return prod(
-            (parse_figures(found[0], ",") for found in factors), start=Decimal(-1 if re.match(_MINUS, text) else 1)
-        )
+        first, *others = (_parse_factor(part.strip()) for part in parts)
     except ParseError:
-        return None
+        return ()
+    return (first._replace(number=-first.number) if is_negative else first, *others)
+
+
+def _parse_factor(text: str) -> Factor:
+    found = _FACTOR.fullmatch(text)
+    if found is None or not (found["figures"] or found["fraction"]):
+        raise ParseError
+    number = parse_figures(found["figures"].lower(), ",") if found["figures"] else Decimal(0)
+    if found["fraction"]:
+        if number != int(number):
+            raise ParseError
+        number += Decimal(unicodedata.numeric(found["fraction"]))
+    rest = found["rest"]
+    if (spelt := _SPELT.match(rest)) and is_number_word(spelt["first"].lower()):
+        if parse_words(spelt["words"].lower()) != number:
+            raise ParseError
+        rest = rest[spelt.end() :]
+    if not _is_unit(rest):
+        raise ParseError
+    return Factor(number, rest.strip())
+
+
+def _is_unit(text: str) -> bool:
+    """Return whether what follows a number can be no part of it."""
+    text = re.sub(r"(?<=[a-zA-Z])(?:\^(?=[23])|[²³])", "", text)  # the power of a metre
+    if not _UNIT_START.match(text):
+        return False
+    words = re.findall(r"[^\W\d_]+", text.lower())
+    if (words and is_number_word(words[0])) or any(map(is_fraction_word, words)):
+        return False
+    signs = _NAME.sub("", _SIZE.sub("", text))
+    return not any(sign.isnumeric() or sign in "+=<>~±\ufffd" for sign in signs)
 
 
 def describe_ambiguity(text: str) -> str:
@@ -72,16 +136,10 @@ def describe_ambiguity(text: str) -> str:
     )
 
 
-def _find_factor(text: str) -> list[str]:
-    """In `5 sak 50kg` the number that stands alone counts."""
-    return find_figures(re.sub(rf"(?>{_NUMBER})\w+", "", text)) or find_figures(text)
-
-
-@lru_cache(1024)
 def quantity_unit(text: str) -> str | None:
     """Return `m3` for `10 m3`; None where there is no unit, or more than one number."""
-    found = re.fullmatch(rf"(?>{_NUMBER})\s*+(.+)", text)
-    return found[1] if found and not find_figures(re.sub(_TIMES, " ", found[1])) else None
+    factors = list_factors(text)
+    return (factors[0].unit or None) if len(factors) == 1 else None
 
 
 def normalize_quantity(text: str, convention: Convention) -> str:

@@ -18,7 +18,8 @@ _SIGNS: Final = {
     **dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-"),
     **dict.fromkeys(map(ord, "\u2018\u2019"), "'"),
     # NFKC would turn these into digits: a footnote mark must not lengthen the number before it.
-    **dict.fromkeys(map(ord, "⁰¹²³⁴⁵⁶⁷⁸⁹"), "^"),
+    **dict.fromkeys(map(ord, "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉"), "^"),
+    **{code: "^" for code in (*range(0x2460, 0x24FF), *range(0x3251, 0x32C0)) if chr(code).isnumeric()},  # circled
 }
 
 

@@ -40,6 +40,10 @@ from tests.support.trials import subset
 TARGET = target_named(get_parts(OFFICE), HPS)
 
 
+def ask(account):
+    return " ".join(question.text for question in account.questions)
+
+
 def propose(sheets, chosen=(), ticks=None):
     """Return the rows of the proposed or the chosen tables, and the account."""
     account = Account(by_row=True)
@@ -88,27 +92,27 @@ def test_a_total_that_nothing_gives_is_said_first_with_both_figures(sheets, stat
 @pytest.mark.parametrize("last", [16_050_000, 16_000_000])
 def test_a_subtotal_is_not_the_files_total(last):
     rows, account = propose({"RAB": [*DETAILS[:-1], total("JUMLAH", last)]})
-    assert (add_up(rows), account.total, account.gap) == (NET, None, "")
+    assert (add_up(rows), account.total, ask(account)) == (NET, None, "")
     assert any("periksa" in line for line in account.lines()) == (last != 16_050_000)
 
 
 def test_details_on_several_sheets_give_the_summarys_total_together():
     sheets = {"Tanah": [HEADINGS, *ITEMS[:4]], "Pagar": [HEADINGS, *ITEMS[4:]], "Rekap": SHORT_RECAP}
     rows, account = propose(sheets)
-    assert (len(rows), add_up(rows), account.gap) == (2, NET, "")
+    assert (len(rows), add_up(rows), ask(account)) == (2, NET, "")
     assert any("“Tanah”" in note and "periksa" in note for note in account.notes)
     rows, account = propose(sheets, ["Tanah", "Pagar"])
-    assert (len(rows), account.total.amount, account.gap) == (4, NET, "")
-    assert rupiah(NET) in propose(sheets, ["Pagar"])[1].gap
+    assert (len(rows), account.total.amount, ask(account)) == (4, NET, "")
+    assert rupiah(NET) in ask(propose(sheets, ["Pagar"])[1])
 
 
 def test_tables_with_other_headings_under_one_total_are_not_taken_for_the_whole():
     other = ["No", "Nama Barang", "Qty", "Sat", "Harga", "Total"]
     fence = [[row[0], row[1], row[3], row[2], *row[4:]] for row in FENCE[1:]]
     sheets = {"RAB": [HEADINGS, *ITEMS[:4], other, *fence, total("Total", NET)]}
-    assert rupiah(NET) in propose(sheets)[1].gap
+    assert rupiah(NET) in ask(propose(sheets)[1])
     rows, account = propose(sheets, ["RAB, baris 1-5", "RAB, baris 6-9"])
-    assert (add_up(rows), account.gap) == (NET, "")
+    assert (add_up(rows), ask(account)) == (NET, "")
 
 
 def test_a_section_of_lump_sums_is_no_summary():
@@ -120,7 +124,7 @@ def test_a_section_of_lump_sums_is_no_summary():
 def test_an_outdated_summary_that_counts_units_is_not_added_to_its_details():
     summary = [HEADINGS, SUMMARY[0], item("II", "Pekerjaan Pagar", "sisi", 2, 7_000_000), *close(18_000_000)]
     rows, account = propose({"RAB": [*summary, *DETAILS]})
-    assert (add_up(rows), rupiah(18_000_000) in account.gap) == (NET, True)
+    assert (add_up(rows), rupiah(18_000_000) in ask(account)) == (NET, True)
 
 
 def test_items_below_the_last_tax_are_questioned():
@@ -130,7 +134,7 @@ def test_items_below_the_last_tax_are_questioned():
 
 def test_a_bill_of_lump_sums_is_not_replaced_by_the_details_of_one_row():
     rows, account = propose({"Tanah": [HEADINGS, *ITEMS[:4]], "RAB": RECAP})
-    assert (len(rows), add_up(rows), account.gap) == (2, NET, "")
+    assert (len(rows), add_up(rows), ask(account)) == (2, NET, "")
 
 
 def test_a_section_of_hidden_rows_does_not_stand_over_the_next():
@@ -154,7 +158,7 @@ def test_two_sites_with_the_same_items_both_come():
 
 def test_a_row_without_an_amount_stays_if_the_total_counts_it():
     rows, account = propose({"RAB": [HEADINGS, *EARTH, UNUSED[0], FENCE[1], FENCE[2][:5], *close(NET)]})
-    assert ([row["uraian"] for row in rows], account.gap) == (NAMES, "")
+    assert ([row["uraian"] for row in rows], ask(account)) == (NAMES, "")
 
 
 def test_without_a_total_a_hidden_row_is_left_out_with_a_question():
@@ -168,7 +172,7 @@ def test_a_row_that_is_left_out_is_named_and_can_be_ticked():
     assert any("baris 5, 6 dilewati: jumlah harganya kosong" in line for line in propose(sheets)[1].lines())
     rows, account = propose(sheets, ticks={("RAB", 6): True})
     assert rows[2] == {"uraian": "Sewa pompa", "volume": "1 Ls", "harga_satuan": 5_000_000, "bagian": "Pekerjaan Tanah"}
-    assert rupiah(NET + 5_000_000) in account.gap
+    assert rupiah(NET + 5_000_000) in ask(account)
 
 
 def test_a_visible_row_with_volume_and_price_that_the_file_forgot_is_questioned():
@@ -250,4 +254,4 @@ def test_drawn_workbooks_give_their_items_once(seed):
     sheets, names = draw_workbook(Random(seed))
     rows, account = propose(sheets)
     assert [row["uraian"] for row in rows] == names
-    assert (account.total is not None, account.gap) == (True, "")
+    assert (account.total is not None, ask(account)) == (True, "")

@@ -32,6 +32,7 @@ from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.tables.questions import UnansweredError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value, parse_value
@@ -111,11 +112,14 @@ class Filling:
 
         return self._fill(values)
 
-    def paste(self, cell: str, text: str, mode: str = "") -> tuple[Sheet, str]:
+    def paste(
+        self, cell: str, text: str, mode: str = "", replies: Mapping[str, str] | None = None
+    ) -> tuple[Sheet, str]:
         """Paste into the table of a cell, and say what the table is now.
 
         ``mode``: ``ganti`` replaces the table and ``timpa`` overwrites from the cell's row on. Without it, a paste
         that would mix new rows with old ones raises InputError with the code ``tempelan-perlu-dipilih``.
+        ``replies``: to the table's questions, by key. Raises UnansweredError while one is open.
         """
         row, _, cursor = cell.rpartition("].")
         of, number = _row(f"{row}]")
@@ -128,7 +132,9 @@ class Filling:
             tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
             printed = Sheet(package, self.paper).form.values if self.paper in package.produced else ()
             shown = [place.removeprefix(f"{row}].") for place in printed if place.startswith(f"{row}].")]
-            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown)
+            pasted = parse_clipboard(text, Headings(package.office.folder, target), cursor, tender, shown, replies)
+            if pasted.unanswered:
+                raise UnansweredError(pasted.unanswered, of)
             placed, account = _place_pasted(package, of, number, pasted, mode)
             told[:] = [account]
             return placed

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import combinations, islice
 from typing import Any, Final
@@ -17,12 +17,13 @@ from pbj_rules.documents.papers.zone import locate_printed_zone
 from pbj_rules.errors import InputError
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.hours import omit_hour_columns
-from pbj_rules.importing.incoming import Record, load_source, read_rows, row_limit
+from pbj_rules.importing.incoming import Fault, Record, load_source, read_rows, row_limit
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.cells import Limits, Row, Sheet
 from pbj_rules.importing.tables.conversion import Converter
 from pbj_rules.importing.tables.headings import Header
 from pbj_rules.importing.tables.layout import Field, Role, find_alias
+from pbj_rules.importing.tables.questions import Question
 from pbj_rules.importing.tables.reader import Table
 from pbj_rules.importing.tables.rows import is_figure, is_ordinal
 from pbj_rules.importing.tables.sources import Source
@@ -42,16 +43,35 @@ _TEXT_KINDS: Final = ("teks", "paragraf")
 
 @frozen
 class Pasted:
-    """``rows``: values by column, None for an empty or unreadable cell. ``message``: the account of the read.
+    """``rows``: values by column, None for an empty or unreadable cell.
 
-    ``is_table``: the rows are whole ones, with their names; else they are cells for existing rows.
+    Attributes:
+        faults: Why some cells are unreadable, by the index of their row.
+        doubts: What else a person should look at. ``details``: the rest of the account.
+        questions: What must be answered before the rows are taken, with the replies so far.
+        is_table: The rows are whole ones, with their names; else they are cells for existing rows.
     """
 
     rows: tuple[dict[str, Any], ...]
-    message: str
+    faults: Mapping[int, str]
+    doubts: Sequence[str]
+    details: Sequence[str]
+    questions: Sequence[Question]
     is_table: bool = False
     has_headings: bool = False
     discount: Money | None = None  # None if its table can have none
+
+    @property
+    def message(self) -> str:
+        """The account of the read, with what needs attention first."""
+        faults = list(self.faults.values())
+        if len(faults) > _MAX_FAULTS:
+            faults[_MAX_FAULTS:] = [f"{len(faults) - _MAX_FAULTS} baris lain juga tidak terbaca."]
+        return " ".join((*(question.text for question in self.unanswered), *faults, *self.doubts, *self.details))
+
+    @property
+    def unanswered(self) -> list[Question]:
+        return [question for question in self.questions if not question.reply]
 
     def replace(self, package: Package, place: str) -> tuple[dict[str, Any], str]:
         """Return the values that put these rows in place of a table, and the account of it."""
@@ -60,13 +80,20 @@ class Pasted:
         return values, f"{self.message} {DISCOUNT_DROPPED}" if is_dropped else self.message
 
 
-def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = "", shown: Sequence[str] = ()) -> Pasted:
+def parse_clipboard(
+    text: str,
+    headings: Headings,
+    cursor: str,
+    tender: str = "",
+    shown: Sequence[str] = (),
+    replies: Mapping[str, str] | None = None,
+) -> Pasted:
     """Headings decide the columns if they were copied too; else cells fill the columns from ``cursor`` on.
 
-    ``shown``: the columns that the paper prints, in its order.
+    ``shown``: the columns that the paper prints, in its order. ``replies``: to its questions, by key.
     Raises InputError for a table that is too large or has no data row.
     """
-    account, target = Account(), headings.target
+    account, target = Account(replies=replies or {}), headings.target
     source = load_source(text, separator="\t")
     table = _find_headed_table(source, headings, account) or _lay_out(source.sheets[0], target, cursor, shown)
     records = read_rows(target, [table], account, tender)
@@ -84,12 +111,24 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
     for record in records:
         values = {column.place: value_at(record.value, column.place) for column in target.columns}
         rows.append({at: one for at, one in values.items() if one is not None or (at in places and at[0] != "_")})
-    message = " ".join(_describe(records, account))
+    faults = {at: _describe_fault(record.faults[0]) for at, record in enumerate(records) if record.faults}
+    details = [f"{len(records)} baris ditempel."]
+    if account.unused:
+        details.append(f"Tidak dipakai: {', '.join(account.unused)}.")
+    details += evolve(account, unused=[]).list_details()
+    pasted = Pasted(
+        rows=tuple(rows),
+        faults=faults,
+        doubts=account.list_doubts(),
+        details=details,
+        questions=account.questions,
+        is_table=target.columns[0].place in places and len(places) > 1,
+        has_headings=bool(table.header.rows),
+        discount=sum(account.discounts.values()) if target.takes_discount else None,
+    )
     if not rows:
-        raise InputError.of(message.rstrip("."), kode="bukan-tabel")
-    is_table = target.columns[0].place in places and len(places) > 1
-    discount = sum(account.discounts.values()) if target.takes_discount else None
-    return Pasted(tuple(rows), message, is_table, bool(table.header.rows), discount)
+        raise InputError.of(pasted.message.rstrip("."), kode="bukan-tabel")
+    return pasted
 
 
 def build_paste_target(package: Package, place: str) -> Target:
@@ -107,12 +146,12 @@ def fit_to_package(target: Target, package: Package, place: str) -> Target:
     return add_tax_rule(evolve(target, zone=zone), package, place)
 
 
-def parse_table(package: Package, place: str, text: str) -> tuple[dict[str, Any], str]:
-    """Return the values of a whole table that was pasted for a place, and its account. Raises InputError."""
+def parse_table(package: Package, place: str, text: str, replies: Mapping[str, str] | None = None) -> Pasted:
+    """Return a whole table that was pasted for a place. Raises InputError."""
     target = build_paste_target(package, place)
     tender = str(value_at(package.stored.file, "paket.kode_tender") or "")
-    pasted = parse_clipboard(text, Headings(package.office.folder, target), target.columns[0].place, tender)
-    return pasted.replace(package, place)
+    headings = Headings(package.office.folder, target)
+    return parse_clipboard(text, headings, target.columns[0].place, tender, replies=replies)
 
 
 def _find_headed_table(source: Source, headings: Headings, account: Account) -> Table | None:
@@ -182,15 +221,5 @@ def _score_fit(header: Header, rows: Sequence[Row]) -> int:
     return score
 
 
-def _describe(records: Sequence[Record], account: Account) -> Iterator[str]:
-    if account.gap:
-        yield account.gap
-    yield f"{len(records)} baris ditempel."
-    if account.unused:
-        yield f"Tidak dipakai: {', '.join(account.unused)}."
-    faults = [fault for record in records for fault in record.faults]
-    for fault in faults[:_MAX_FAULTS]:
-        yield f"Baris {fault.row}, {fault.heading or 'seluruhnya'}: {fault.problem.message}."
-    if len(faults) > _MAX_FAULTS:
-        yield f"{len(faults) - _MAX_FAULTS} sel lain juga tidak terbaca."
-    yield from evolve(account, unused=[], gap="").lines()[1:]
+def _describe_fault(fault: Fault) -> str:
+    return f"Baris {fault.row}, {fault.heading or 'seluruhnya'}: {fault.problem.message}."

@@ -3,24 +3,26 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any, Final
 
 from attrs import Factory, define, evolve, frozen
 
 from pbj_rules.app.editor.inputs import Input
-from pbj_rules.app.editor.pasting import parse_clipboard
+from pbj_rules.app.editor.pasting import Pasted, parse_clipboard
 from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import list_entries
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.tables.questions import UNANSWERED, select_replies
 from pbj_rules.importing.targets import build_target
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value, parse_value
+from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["PASTED", "Form", "Items", "read_items"]
 
@@ -65,14 +67,14 @@ class Form:
 class Items:
     """``rows``: the pasted ones, then the typed ones. ``inputs``: the numbers of the rows to type in.
 
-    ``used``: those of ``inputs`` in which something was typed.
+    ``used``: those of ``inputs`` in which something was typed. ``table``: what was pasted, if it can be read.
     """
 
     place: str
     columns: tuple[Entry, ...]
     rows: list[dict[str, Any]]
     inputs: tuple[int, ...]
-    account: str
+    table: Pasted | None
     used: tuple[int, ...] = ()
 
     @property
@@ -84,24 +86,36 @@ class Items:
         """Return which of all items stands in a row to type in; 0 if that row is empty."""
         return len(self.pasted) + self.used.index(number) + 1 if number in self.used else 0
 
+    def list_unpriced(self) -> list[Problem]:
+        """Return a problem at the box of each volume that gives no sum, without which no paper can be tried."""
+        places = [PASTED] * len(self.pasted) + [f"butir.{number}.volume" for number in self.used]
+        problems = []
+        for place, row in zip(places, self.rows, strict=False):
+            number = quantity_amount(str(row.get("volume", 1)))
+            if number is None or number < 0:
+                cause = "bukan satu bilangan" if number is None else "kurang dari nol"
+                message = f"volume “{row['volume']:.60}” {cause}; tulis banyaknya lalu satuannya, mis. 2,5 m3"
+                problems.append(Problem(message, path=place, kode="di-luar-batas"))
+        return problems
+
 
 def read_items(form: Form, office: OfficeParts) -> Items:
     """Read the pasted table and the typed rows."""
     about, fields = load_definition()["butir"], office.templates.fields
     place = f"isian.{about['naskah']}.{about['tabel']}"
     entries = list_entries(fields, place)
-    columns, rows, account = tuple(one for one in entries if one.name in about["kolom"]), [], ""
+    columns = tuple(one for one in entries if one.name in about["kolom"])
+    table, rows = None, []
     if form.get_text(PASTED):
         headings = Headings(office.folder, build_target(place, "", entries, fields.words))
+        shown, replies = [entry.name for entry in entries], select_replies(form.texts)
         try:
-            pasted = parse_clipboard(form.texts[PASTED], headings, columns[0].name, shown=[one.name for one in entries])
-            rows, account = [written_value(with_values({}, _drop_empty(row))) for row in pasted.rows], pasted.message
+            table = parse_clipboard(form.texts[PASTED], headings, columns[0].name, shown=shown, replies=replies)
         except InputError as error:
             form.problems += (evolve(one, path=PASTED) for one in error.problems)
-        for at, row in enumerate(rows, 1):
-            if lacking := [one.title for one in columns if one.name not in row]:
-                message = f"butir ke-{at} dalam tempelan tidak memuat {' dan '.join(lacking)} yang terbaca"
-                form.problems.append(Problem(message, path=PASTED, kode="kunci-wajib-tidak-ada"))
+        else:
+            rows = [written_value(with_values({}, _drop_empty(row))) for row in table.rows]
+            form.problems += _list_pasted_problems(table, columns)
     used = sorted({int(cell[1]) for name in form.texts if (cell := _CELL.fullmatch(name)) and form.get_text(name)})
     inputs = range(1, min(max(used, default=0) + _EMPTY_ROWS, MAX_ROWS) + 1)
     for at in inputs:
@@ -110,7 +124,20 @@ def read_items(form: Form, office: OfficeParts) -> Items:
             for one in columns
         }
         rows += [_drop_empty(cells)] if at in used else []
-    return Items(place, columns, rows, tuple(inputs), account, tuple(at for at in used if at in inputs))
+    return Items(place, columns, rows, tuple(inputs), table, tuple(at for at in used if at in inputs))
+
+
+def _list_pasted_problems(table: Pasted, columns: Sequence[Entry]) -> Iterator[Problem]:
+    """Yield one problem for the open questions, and one for each row that is not whole."""
+    if table.unanswered:
+        yield Problem(UNANSWERED, path=PASTED, kode="tabel-perlu-dipastikan")
+    for index, row in enumerate(table.rows):
+        lacking = " dan ".join(column.title for column in columns if row.get(column.name) is None)
+        if index in table.faults:
+            yield Problem(table.faults[index].removesuffix("."), path=PASTED, kode="sel-tidak-utuh")
+        elif lacking:
+            message = f"butir ke-{index + 1} dalam tempelan tidak memuat {lacking} yang terbaca"
+            yield Problem(message, path=PASTED, kode="kunci-wajib-tidak-ada")
 
 
 def _drop_empty(row: Mapping[str, Any]) -> dict[str, Any]:

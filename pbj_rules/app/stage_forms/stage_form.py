@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.merging import NO_ROWS, Merge
 from pbj_rules.app.editor.parties import Parties
-from pbj_rules.app.editor.pasting import parse_table
+from pbj_rules.app.editor.pasting import Pasted, parse_table
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.permissions.access import require_reason
@@ -28,7 +28,8 @@ from pbj_rules.app.workflow.methods import require_same_method
 from pbj_rules.app.workflow.tables import insert_row, list_rows
 from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.errors import InputError, Problem, Refusal, collect_problems
+from pbj_rules.importing.tables.questions import UNANSWERED, Question
 from pbj_rules.inputs.paper_keys import PaperKey, parse_place
 from pbj_rules.inputs.places import strip_indexes
 
@@ -50,6 +51,7 @@ class StageForm:
         new_row: A row to append among the fields of its only paper. ``old_row``: one to remove.
         offered: The places of the inputs and tables that it asked for.
         shown: The places of all its inputs.
+        replies: To the questions about pasted tables, by key.
     """
 
     papers: tuple[str, ...]
@@ -67,6 +69,13 @@ class StageForm:
     old_row: str = ""
     offered: Collection[str] = ()
     shown: Collection[str] = ()
+    replies: Mapping[str, str] = Factory(dict)
+
+    def list_questions(self, package: Package, place: str) -> Sequence[Question]:
+        """Return the questions about the table that was pasted for a place."""
+        with Refusal():  # saving has reported it
+            return _parse_pasted(package, place, self.pasted[place], self.replies).questions
+        return ()
 
     def merge(self, session: Session, package: Package, who: str = "") -> tuple[StageForm, list[str]]:
         """Return this form for the package's present revision, and a sentence for each conflict with a colleague."""
@@ -125,7 +134,10 @@ class StageForm:
                     values[place] = []
             for place, text in self.pasted.items():
                 with collect_problems(problems):
-                    pasted, account = _parse_pasted(package, place, text)
+                    table = _parse_pasted(package, place, text, self.replies)
+                    if table.unanswered:
+                        raise InputError.of(UNANSWERED, path=place, kode="tabel-perlu-dipastikan")
+                    pasted, account = table.replace(package, place)
                     values |= pasted
                     notes.append(f"{called(package, place)}: {account}")
             if self.extended and self.extended not in values:
@@ -241,9 +253,9 @@ def _require_table(package: Package, place: str) -> None:
         raise InputError.of("tabel ini tidak dapat diganti di sini", path=place, kode="isian-tidak-dikenal")
 
 
-def _parse_pasted(package: Package, place: str, text: str) -> tuple[dict[str, Any], str]:
+def _parse_pasted(package: Package, place: str, text: str, replies: Mapping[str, str]) -> Pasted:
     _require_table(package, place)
     try:
-        return parse_table(package, place, text)
+        return parse_table(package, place, text, replies)
     except InputError as error:
         raise InputError(evolve(one, path=place) for one in error.problems) from error

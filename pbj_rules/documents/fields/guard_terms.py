@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date
 from fnmatch import fnmatchcase
 from functools import lru_cache
@@ -10,10 +11,10 @@ from typing import Final
 from pbj_rules.engine.case.parts import AMOUNT, MAX_COUNT
 from pbj_rules.engine.regulation.known import ID
 from pbj_rules.inputs.declarations import Made, key
-from pbj_rules.inputs.shapes import Day, Integer, Text, TupleOf
+from pbj_rules.inputs.shapes import Day, Integer, MapOf, Text, TupleOf
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["AmountLimits", "DateLimits", "GuardTerms", "is_named"]
+__all__ = ["AmountLimits", "DateLimits", "GuardTerms", "QuantityLimits", "is_named"]
 
 _NAMES: Final = TupleOf(Text(pattern=r"[a-z0-9_.*-]+", meaning="nama isian, mis. `kontrak.nilai` atau `*pajak*`"))
 _WORDS: Final = TupleOf(Text())
@@ -40,6 +41,16 @@ class AmountLimits:
     budget: str = key(Text(), name="pagu")
     shared_budget_methods: tuple[str, ...] = key(TupleOf(ID), name="pagu_bersama")
     unspent_percent: int = key(Integer(0, 99), name="sisa_pagu_persen")
+
+
+@frozen(kw_only=True)
+class QuantityLimits:
+    """When a quantity is doubted."""
+
+    numbers: tuple[str, ...] = key(_NAMES, default=(), name="bilangan")
+    may_be_zero: tuple[str, ...] = key(_NAMES, default=("*",), name="boleh_nol")
+    divisible_units: tuple[str, ...] = key(_WORDS, default=("*",), name="satuan_terbagi")
+    unit_sources: Mapping[str, str] = key(MapOf(Text()), default={}, name="satuan_menurut")
 
 
 @frozen(kw_only=True)
@@ -90,5 +101,7 @@ class GuardTerms:
     nips: tuple[str, ...] = key(_NAMES, name="nip")
     niks: tuple[str, ...] = key(_NAMES, name="nik")
     npwps: tuple[str, ...] = key(_NAMES, name="npwp")
+    codes: tuple[str, ...] = key(_NAMES, default=(), name="kode_angka")
     amounts: AmountLimits = key(Made(AmountLimits), name="uang")
+    quantities: QuantityLimits = key(Made(QuantityLimits), default=QuantityLimits(), name="volume")
     dates: DateLimits = key(Made(DateLimits), name="tanggal")

@@ -14,6 +14,7 @@ from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip, Stat
 from pbj_rules.documents.guards.distances import Course
 from pbj_rules.documents.guards.order import doubt_before_case, doubt_precedence, doubt_steps
 from pbj_rules.documents.guards.periods import doubt_periods, pair_periods
+from pbj_rules.documents.guards.quantities import doubt_quantities
 from pbj_rules.documents.guards.revocations import doubt_revocations
 from pbj_rules.documents.guards.rows import doubt_rows
 from pbj_rules.documents.guards.texts import TEXT_KINDS, doubt_text
@@ -70,8 +71,8 @@ def _spare_failed_bid(slip: Slip, case: Case) -> Slip:
 def list_plain_slips(
     stated: StatedValues, terms: GuardTerms, method: str | None = None, read: Callable[[str], Any] = lambda _: None
 ) -> list[Slip]:
-    """Return the doubts about texts, ids, amounts and rows. ``method``: the package's. ``read``: as in `CasePath`."""
-    slips, amounts = [], []
+    """Return the doubts about all values but dates. ``method``: the package's. ``read``: as in `CasePath`."""
+    slips, amounts, quantities = [], [], []
     for value in stated.values:
         if terms.exempt and is_named(value.name, terms.exempt):
             continue
@@ -79,6 +80,10 @@ def list_plain_slips(
             amounts.append(value)
         elif value.entry.kind in TEXT_KINDS and (slip := doubt_text(value, terms)):
             slips.append(slip)
+        elif value.entry.kind == "ukuran" or _is_counting(value, terms):
+            quantities.append(value)
+    if quantities:
+        slips += doubt_quantities(quantities, stated.lists, terms.quantities, read)
     if amounts:
         slips += doubt_amounts(amounts, terms.amounts, method)
         if stated.lists:
@@ -87,6 +92,12 @@ def list_plain_slips(
         if not is_named(listed.name, terms.exempt):
             slips += doubt_rows(listed, terms, read)
     return slips
+
+
+def _is_counting(value: DeclaredValue, terms: GuardTerms) -> bool:
+    """A rule's own number may be signed on purpose."""
+    is_number = value.entry.kind == "bilangan" and value.record.startswith("isian.")
+    return is_number and is_named(value.name, terms.quantities.numbers)
 
 
 def _doubt_days(days: Sequence[DeclaredValue], case: Case, terms: GuardTerms, path: CasePath) -> Iterator[Slip]:

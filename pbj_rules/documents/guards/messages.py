@@ -17,6 +17,7 @@ from pbj_rules.engine.result import (
     MISSED_DEADLINE,
     ODD_AMOUNT,
     ODD_ID,
+    ODD_QUANTITY,
     REPEATED_ROW,
     Bunyi,
     Pemeriksaan,
@@ -127,7 +128,11 @@ def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:
 
 def _tells(finding: Pemeriksaan, slip: Slip, terms: GuardTerms) -> bool:
     """Many checks name a firm or a NIP only to say whom they mean, so none speaks for the guards of texts."""
-    if slip.id in (EMPTY_TEXT, GARBLED_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
+    if (
+        slip.id in (EMPTY_TEXT, GARBLED_TEXT, ODD_ID, ODD_QUANTITY)
+        or finding.alasan is not None
+        or _yields(finding, terms)
+    ):
         return False
     if slip.id == REPEATED_ROW:
         is_miscounted = finding.tingkat == "salah" and slip.places[0].rpartition("[")[0] in finding.conflicting

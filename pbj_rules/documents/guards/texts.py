@@ -35,6 +35,9 @@ def doubt_text(stated: DeclaredValue, terms: GuardTerms) -> Slip | None:
             "Ketik ulang huruf itu."
         )
         return Slip(GARBLED_TEXT, (stated.place,), message)
+    if is_named(stated.name, terms.codes) and not keep_digits(text) and text.strip() != "-":
+        message = f"{kapital_awal(stated.title)} tertulis “{text:.80}”, padahal kode itu terdiri atas angka."
+        return Slip(ODD_ID, (stated.place,), message)
     kind = find_id_kind(stated.name, stated.entry.kind, terms)
     if kind == "NPWP" and has_assumed_zeros(text):
         message = (

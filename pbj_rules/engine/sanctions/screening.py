@@ -13,7 +13,12 @@ from pbj_rules.engine.case.blacklist_entries import Entry
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.sanctions.identity import CONFLICTS, compare_identities, describe_mismatch, identify
 from pbj_rules.engine.sanctions.index import Index
-from pbj_rules.engine.sanctions.revocations import cites_decree, is_same_sanction, states_revocation
+from pbj_rules.engine.sanctions.revocations import (
+    cites_decree,
+    find_revocation_day,
+    is_same_sanction,
+    states_revocation,
+)
 from pbj_rules.engine.sanctions.vocabulary import get_denial_key, load_vocabulary, parse_status
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
@@ -250,8 +255,7 @@ def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match |
     """Adds what the status and the days of an entry say; None for a sanction that was never in force."""
     entry, source = (case.daftar_hitam or ())[number - 1], case.sumber_daftar_hitam
     status = parse_status(entry.get("status"))
-    # A revocation without a day of its own is known to hold only from the list's day.
-    revoked_on = entry.get("tanggal_status", source.get("tanggal", date.min)) if status == "dibatalkan" else date.max
+    revoked_on = find_revocation_day(entry, source.get("tanggal")) if status == "dibatalkan" else date.max
     if revoked_on <= entry.get("mulai", date.min):
         return None
     first, last, doubt = entry.get("mulai", date.min), entry.get("selesai", date.max), ""
@@ -270,6 +274,8 @@ def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match |
         last = min(last, revoked_on - _DAY)
         if "tanggal_status" not in entry:
             doubt = "sanksinya dicabut, tetapi daftar tidak menyebut sejak kapan"
+        elif revoked_on != entry["tanggal_status"]:
+            doubt = "sanksinya dicabut, tetapi hari dan bulan tanggal pencabutannya mungkin tertukar"
     elif status == "ditunda":
         doubt = "sanksinya ditunda"
     elif status is None:

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from functools import cache
 from typing import Any, Final
-from unicodedata import normalize
 
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.shapes import Field, Integer, MapOf, Record, Text, TupleOf, read_shape
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.resources import rules_directory
+from pbj_rules.values.text import normalize_text
 
 __all__ = ["VOCABULARY_FILE", "get_denial_key", "load_vocabulary", "parse_status"]
 
@@ -50,13 +51,14 @@ def get_denial_key() -> str:
 
 def parse_status(written: str | None) -> str | None:
     """`berlaku` (also where none is given), `berakhir`, `dibatalkan` or `ditunda`; None for an unknown word."""
-    return "berlaku" if written is None else _statuses().get(_letters(written))
+    return "berlaku" if written is None else _statuses().get(_fold(written))
 
 
 @cache
 def _statuses() -> dict[str, str]:
-    return {_letters(word): status for status, words in load_vocabulary()["status"].items() for word in words}
+    return {_fold(word): status for status, words in load_vocabulary()["status"].items() for word in words}
 
 
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalpha, normalize("NFKC", text).casefold()))
+def _fold(text: str) -> str:
+    """Only what separates words is dropped. A date or a question mark makes a status unknown."""
+    return re.sub(r"[\s_./()\[\]'\"-]", "", normalize_text(text))

@@ -10,7 +10,6 @@ from attrs import frozen
 from pbj_rules.importing.subtotals.lines import Line, are_siblings
 from pbj_rules.importing.subtotals.rounding import count_parts, is_rounded
 from pbj_rules.importing.tables.rows import SECTION, TOTAL
-from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.values.money import Money
 
 __all__ = ["find_summaries"]
@@ -31,9 +30,7 @@ def find_summaries(lines: Sequence[Line], taxes: Sequence[Money], *, strict: boo
     judge = _Judge(taxes, strict)
     downwards = range(len(lines))
     found = {position: TOTAL for position in downwards if lines[position].bare and not lines[position].label}
-    # A heading may span closing rows and the reverse, so the plainest closing rows go first.
     scans = (
-        (downwards, judge.is_worded_total, TOTAL),
         (downwards[::-1], judge.is_heading, SECTION),
         (downwards, judge.is_total, TOTAL),
     )
@@ -64,9 +61,6 @@ class _Judge:
 
     taxes: Sequence[Money]
     strict: bool
-
-    def is_worded_total(self, line: Line, above: _Passed) -> bool:
-        return line.bare and _is_worded_as_total(line) and self.is_total(line, above)
 
     def is_total(self, line: Line, above: _Passed) -> bool:
         """Return whether a row without a volume is the sum of some rows above it, or of them all and a tax."""
@@ -100,8 +94,4 @@ def _looks_like_item(line: Line, nearest: Line, parts: int) -> bool:
     if are_siblings(line, nearest):
         return True
     is_unnumbered = not line.number and not nearest.number
-    return parts == 1 and is_unnumbered and not _is_worded_as_total(line)
-
-
-def _is_worded_as_total(line: Line) -> bool:
-    return matches("mungkin_jumlah", line.label)
+    return parts == 1 and is_unnumbered

@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from typing import Final, NamedTuple, TypeAlias
 
 from attrs import Factory, define
 
 from pbj_rules.importing.tables.cells import name_sheet
-from pbj_rules.importing.tables.currencies import find_currency
+from pbj_rules.importing.tables.questions import AS_READ, Question, name_question
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.money import Money
 
-__all__ = ["Account", "FileTotal", "RowKey"]
+__all__ = ["DOUBTED", "Account", "FileTotal", "RowKey"]
 
 RowKey: TypeAlias = tuple[str, int]  # a sheet and a line
 
+DOUBTED: Final = "diragukan"  # the reason to skip a row whose doubt already says more
+_DOUBT: Final = "; periksa"  # marks every note that a person must act on
+_AS_READ: Final = {AS_READ: "Butirnya yang benar: ambil seperti yang terbaca"}
 _EXAMPLES: Final = 5  # line numbers kept per reason
 _MAX_REASONS: Final = 20  # reasons may quote cells, and memory must not grow with the table
 _MAX_LINES: Final = 200  # nor with the number of files in a folder
@@ -66,6 +69,8 @@ class _Tally:
 
     def describe(self, verb: str, part: str) -> Iterable[str]:
         for (sheet, reason), count in self.counts.items():
+            if reason == DOUBTED:
+                continue
             lines = ", ".join(map(str, self.examples[sheet, reason]))
             more = f" dan {angka(count - _EXAMPLES)} lainnya" if count > _EXAMPLES else ""
             where = f"{part} “{sheet}” baris" if sheet else "Baris"
@@ -76,7 +81,8 @@ class _Tally:
 class Account:
     """``sheets``: rows taken per sheet. ``unread``: why each other sheet was left. ``unused``: column headings.
 
-    ``total``: the file's own for the rows that are read. ``gap``: the sentence that says that they miss it.
+    ``total``: the file's own for the rows that are read.
+    ``questions``: what must be answered before they are taken. ``replies``: what a person has answered, by key.
     ``discounts``: those that a paper takes. ``part``: the word for a sheet, which in a folder is a file.
     With ``by_row``, it also keeps the ``reasons`` to skip each row and the ``doubts`` about each.
     """
@@ -87,7 +93,8 @@ class Account:
     unused: list[str] = Factory(list)
     notes: list[str] = Factory(list)
     total: FileTotal | None = None
-    gap: str = ""
+    questions: list[Question] = Factory(list)
+    replies: Mapping[str, str] = Factory(dict)
     discounts: dict[RowKey, Money] = Factory(dict)
     by_row: bool = False
     reasons: dict[RowKey, str] = Factory(dict)
@@ -140,26 +147,47 @@ class Account:
 
     def ignore_columns(self, headings: Iterable[str]) -> None:
         self.unused = list(dict.fromkeys([*self.unused, *filter(None, headings)]))
-        for heading in self.unused:
-            if find_currency(heading):
-                self.note(f"Kolom {heading:.60} menyebut mata uang asing, padahal hanya rupiah yang dicakup.")
 
     def note(self, text: str) -> None:
         if text not in self.notes:
             self.notes.append(text)
 
-    def lines(self) -> list[str]:
-        """The account in Indonesian sentences, a missed total first, then the counts."""
-        counts = f"{angka(self.taken)} baris diambil, {angka(self.skipped)} dilewati, {angka(self.refused)} ditolak."
-        lines = [self.gap, counts] if self.gap else [counts]
+    def ask(self, text: str, choices: Mapping[str, str] = _AS_READ) -> str:
+        """Record a question, and return its reply; empty while there is none."""
+        reply = self.replies.get(name_question(text), "")
+        question = Question(text, choices, reply if reply in choices else "")
+        if question not in self.questions:
+            self.questions.append(question)
+        return question.reply
+
+    @property
+    def unanswered(self) -> list[Question]:
+        return [question for question in self.questions if not question.reply]
+
+    @property
+    def counts(self) -> str:
+        return f"{angka(self.taken)} baris diambil, {angka(self.skipped)} dilewati, {angka(self.refused)} ditolak."
+
+    def list_doubts(self) -> list[str]:
+        """Return what a person should look at, beside the questions and the refused rows."""
+        return [*self._doubted.describe(DOUBTED, self.part), *(note for note in self.notes if _DOUBT in note)]
+
+    def list_open(self) -> list[str]:
+        """Return all that needs an answer or a correction."""
+        questions = [question.text for question in self.unanswered]
+        return [*questions, *self._refused.describe("ditolak", self.part), *self.list_doubts()]
+
+    def list_details(self) -> list[str]:
+        """Return what went well, or was only assumed or left out."""
+        lines = []
         if len(self.sheets) + len(self.unread) > 1:
             lines += [f"Lembar “{name}”: {angka(count)} baris diambil." for name, count in self.sheets.items() if name]
         lines += [f"Lembar “{name}” tidak dibaca: {reason.rstrip('.')}." for name, reason in self.unread.items()]
-        lines += [
-            *self._skipped.describe("dilewati", self.part),
-            *self._refused.describe("ditolak", self.part),
-            *self._doubted.describe("diragukan", self.part),
-        ]
+        lines += self._skipped.describe("dilewati", self.part)
         if self.unused:
             lines.append(f"Kolom yang tidak dipakai: {', '.join(' '.join(one.split())[:60] for one in self.unused)}.")
-        return lines + self.notes
+        return lines + [note for note in self.notes if _DOUBT not in note]
+
+    def lines(self) -> list[str]:
+        """The account in Indonesian sentences: what is open, then the counts and the details."""
+        return [*self.list_open(), self.counts, *self.list_details()]

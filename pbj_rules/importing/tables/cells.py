@@ -21,6 +21,7 @@ __all__ = [
     "Merge",
     "Row",
     "Sheet",
+    "build_error_cell",
     "cell_name",
     "cell_text",
     "clean_text",
@@ -32,7 +33,7 @@ __all__ = [
 ]
 
 _MAX_NOTE_CELLS: Final = 3  # `Satuan | : | juta rupiah`
-_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})")
+_ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})|Err:5[0-9]{2}")
 _SCIENTIFIC: Final = re.compile(r"[0-9](?:[.,]([0-9]+))?E\+([0-9]{1,3})")  # how Excel saves a long number in CSV
 _CONTROL: Final = re.compile(r"[\x01-\x08\x0b\x0c]")  # invisible in Excel; text copied from PDF or Word brings them
 _FORMULA: Final = re.compile(r"=[\w(+$'\"@-]")
@@ -163,6 +164,12 @@ def name_sheet(part: str) -> str:
     return _LINES.sub("", part)
 
 
+def build_error_cell(text: str, line: int, column: int) -> BadCell:
+    """Return the cell of a formula's error, such as `#REF!`."""
+    message = f"“{text:.40}” bukan isi sel yang utuh (sel {cell_name(line, column)})"
+    return BadCell(text, message, "perbaiki rumusnya, atau tulis nilainya")
+
+
 def clean_text(text: str, line: int, column: int, limit: int) -> Cell:
     """Strips a text cell, and recognises what spreadsheets leave in place of a value."""
     text = text.strip()
@@ -172,13 +179,15 @@ def clean_text(text: str, line: int, column: int, limit: int) -> Cell:
         return None
     if len(text) > limit:
         return BadCell(text[:40], f"sel {cell_name(line, column)} lebih dari {angka(limit)} huruf", "pendekkan isinya")
-    if text[0] in "=#" or "E+" in text:
+    if text.startswith(("=", "#", "Err:")) or "E+" in text:
         if forced := _FORCED_TEXT.fullmatch(text):
             return forced[1].strip() or None
         scientific = _SCIENTIFIC.fullmatch(text)
         if scientific and len(scientific[1] or "") >= int(scientific[2]):  # every whole digit is still there
             return Decimal(text.replace(",", "."))
-        if scientific or _ERROR.fullmatch(text) or _FORMULA.match(text):
+        if _ERROR.fullmatch(text):
+            return build_error_cell(text, line, column)
+        if scientific or _FORMULA.match(text):
             return BadCell(text, f"“{text:.40}” bukan isi sel yang utuh (sel {cell_name(line, column)})")
     return text.replace("\r\n", "\n").replace("\r", "\n") if "\r" in text else text
 

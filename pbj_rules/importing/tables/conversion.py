@@ -10,11 +10,12 @@ from attrs import Factory, evolve, frozen
 
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.tables.cells import BadCell, Cell, Row, cell_text
-from pbj_rules.importing.tables.currencies import find_currency, is_currency_column, read_currency, refuse_currency
+from pbj_rules.importing.tables.currencies import refuse_currency
+from pbj_rules.importing.tables.foreign_money import ForeignMoney
 from pbj_rules.importing.tables.headings import Header
 from pbj_rules.importing.tables.layout import RAW, Field, normalize_heading
 from pbj_rules.importing.tables.scales import select_unit
-from pbj_rules.importing.tables.vocabulary import is_blank, mentions
+from pbj_rules.importing.tables.vocabulary import is_blank
 from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, describe_guess, find_scale
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.npwp import has_assumed_zeros
@@ -42,13 +43,12 @@ class Record:
 
 @frozen
 class _Column:
-    """``currencies``: the foreign ones that its table names, and where. ``doubt``: what to check about its cells."""
+    """``doubt``: what to check about its cells."""
 
     index: int
     heading: str
     field: Field
     convention: Convention
-    currencies: tuple[tuple[str, str], ...] = ()
     doubt: str = ""
     cache: dict[str, Any] = Factory(dict)
 
@@ -90,7 +90,7 @@ class Converter:
 
     ``scaled``: the headings that name a unit although their cells' format already scales them.
     ``unsure``: those that name one in a file whose formats cannot be read.
-    ``currency_column``: the column that names each row's currency, if there is one.
+    ``foreign``: where its table names a foreign currency.
     """
 
     columns: tuple[_Column, ...]
@@ -99,7 +99,7 @@ class Converter:
     scaled: tuple[str, ...] = ()
     multiplies: bool | None = None
     unsure: tuple[str, ...] = ()
-    currency_column: int | None = None
+    foreign: ForeignMoney | None = None
 
     @classmethod
     def from_rows(cls, header: Header, rows: Iterable[Row], sheet: str = "", file: str | None = None) -> Converter:
@@ -117,7 +117,7 @@ class Converter:
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
         plain, unsure = set[int](), set[int]()
-        texts = {at: field for at, _, field in used if field.choices or field.kind == "npwp"}
+        texts = {at: field for at, _, field in used if field.kind not in SCANNED_KINDS}
         doubts: dict[int, str] = {}
         for row in rows if scanned or texts else ():
             doubts |= _doubt_cells(row, texts)
@@ -136,11 +136,9 @@ class Converter:
         conventions = [scanner.convention(scanners.values(), header.stated) for scanner in scanners.values()]
         columns = []
         for (at, heading, field), convention in zip(used, conventions, strict=True):
-            currencies = _list_currencies((heading, *header.units)) if at in names else ()
-            columns.append(_Column(at, heading, field, convention, currencies, doubts.get(at, "")))
-        currency_column = next((at for at, heading in enumerate(header.headings) if is_currency_column(heading)), None)
+            columns.append(_Column(at, heading, field, convention, doubts.get(at, "")))
         shown, hidden = (tuple(header.headings[at] for at in sorted(some)) for some in (scaled, unsure))
-        return cls(tuple(columns), sheet, file, shown, header.multiplies, hidden, currency_column)
+        return cls(tuple(columns), sheet, file, shown, header.multiplies, hidden)
 
     @property
     def notes(self) -> list[str]:
@@ -183,8 +181,8 @@ class Converter:
             if isinstance(cell, BadCell):
                 problems.append(cell.problem(place))
                 continue
-            if column.field.kind == "rupiah" and (refusal := self._refuse_foreign_amount(column, row)):
-                problems.append(refusal)
+            if self.foreign is not None and (mention := self.foreign.find(row, column.index)):
+                problems.append(refuse_currency(mention, place))
                 continue
             read = column.parse_unscaled if column.index in row.scaled and not self.multiplies else column.parse
             try:
@@ -197,26 +195,6 @@ class Converter:
         located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
         return Record(self.sheet, row.line, values, located, cells)
 
-    def _refuse_foreign_amount(self, column: _Column, row: Row) -> Problem | None:
-        """Return the problem of an amount in a foreign currency. A heading that says rupiah counts before all else."""
-        if not (column.currencies or row.currencies or self.currency_column is not None):
-            return None
-        if mentions("rupiah", column.heading):
-            return None
-        found = list(column.currencies)
-        if self.currency_column is not None and self.currency_column < len(row.cells):
-            found.append((read_currency(row.cells[self.currency_column]), "kolom mata uangnya"))
-        found += [(currency, "format selnya") for at, currency in row.currencies if at == column.index]
-        for currency, source in found:
-            if currency:
-                return refuse_currency(column.heading, currency, source, column.field.place)
-        return None
-
-
-def _list_currencies(texts: Iterable[str]) -> tuple[tuple[str, str], ...]:
-    """Return each foreign currency that a heading, title or footnote names, with that text."""
-    return tuple((currency, f"“{text:.60}”") for text in texts if (currency := find_currency(text)))
-
 
 def _doubt_cells(row: Row, texts: Mapping[int, Field]) -> dict[int, str]:
     """Return, by column, the doubts about a row's texts."""
@@ -228,7 +206,9 @@ def _doubt_cells(row: Row, texts: Mapping[int, Field]) -> dict[int, str]:
 
 
 def _doubt_text(field: Field, cell: Cell) -> str:
-    """Return the doubt about an NPWP that gets leading zeros, or a choice that is not covered; else an empty text."""
+    """Return the doubt about lost letters, an NPWP that gets leading zeros, or a choice that is not covered."""
+    if isinstance(cell, str) and "\ufffd" in cell:
+        return "ada huruf yang hilang waktu berkasnya disimpan (\ufffd); periksa, dan ketik ulang huruf itu"
     if field.kind == "npwp" and has_assumed_zeros(cell_text(cell)):
         return "NPWP yang kurang angkanya diberi nol di depannya; pastikan bukan angka lain yang hilang"
     if field.choices and isinstance(cell, str):

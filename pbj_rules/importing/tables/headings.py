@@ -10,7 +10,7 @@ from typing import Final
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.importing.tables.cells import Row, cell_text
-from pbj_rules.importing.tables.currencies import states_currency
+from pbj_rules.importing.tables.currencies import Mention, find_mention
 from pbj_rules.importing.tables.layout import Field, Layout, Role, is_unit, normalize_heading
 from pbj_rules.importing.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
@@ -27,7 +27,8 @@ _MAX_LENGTH: Final = 200
 class Header:
     """The heading ``rows`` of a table, and each column's heading and field.
 
-    ``units``: the titles and footnotes that state the scale or currency of amounts, as `(dalam juta rupiah)` does.
+    ``units``: the titles and footnotes that state the scale of amounts, as `(dalam juta rupiah)` does.
+    ``currency``: a foreign one that a title names. ``is_rupiah``: somebody said that every amount is rupiah.
     ``doubts``: the places that several columns claim, with those columns. None of them has the field.
     ``shared``: for a column that adds to an earlier one's value, that column.
     ``multiplies``: whether the unit applies to amounts that their format already scales; None if nobody said.
@@ -44,6 +45,8 @@ class Header:
     multiplies: bool | None = None
     stated: Convention = FILE
     is_plain: bool = False
+    currency: Mention | None = None
+    is_rupiah: bool = False
 
     @property
     def places(self) -> frozenset[str]:
@@ -60,8 +63,10 @@ def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
     header = max(candidates, key=_rank, default=None)
     if header is None or not (header.places or _count_words(header.rows[0]) > 1):
         return None
-    titles = (text for row in rows if row.line < header.rows[0].line for text in _texts(row))
-    return evolve(header, units=tuple(title for title in titles if find_unit(title) or states_currency(title)))
+    titles = [row for row in rows if row.line < header.rows[0].line]
+    units = tuple(text for row in titles for text in _texts(row) if find_unit(text))
+    currency = next(filter(None, (find_mention(row.cells) for row in titles)), None)
+    return evolve(header, units=units, currency=currency)
 
 
 def list_headers(rows: Sequence[Row], layout: Layout) -> Iterator[Header]:

@@ -6,11 +6,20 @@ kosong: [__hive_default_partition__, "-", "–", "—", "--", "n/a", "none", "nu
 # Metode yang tersirat bila kolom pembantu ini terisi.
 metode_tersirat: {_swakelola: Swakelola}
 
+# Kode dan nama mata uang diambil dari Babel. Ini hanya kekecualiannya.
+kata:
+  nama_lain: [poundsterling, sterling, renminbi, rmb, valas]
+  # Dihitung bila berdiri sendiri, di antara kurung, pada judul kolom uang, atau sesudah "dalam". Begitu pula RM dan Rs.
+  bermakna_lain: [aud, cad, php, sar, dinar, dong, lira, peso, pound, rand, rial, riel, won]
+  # Hanya dihitung sesudah "dalam" atau "mata uang", atau di antara kurung pada judul kolom uang.
+  kata_sehari_hari: [all, amd, ars, bam, bbd, bdt, bhd, bmd, bnd, bob, bsd, btn, bwp, cdf, cop, crc, cup, cve, dkk, dop, gel, ils, irr,
+                     isk, kes, kgs, khr, kpw, lak, lbp, mad, mdl, mkd, mnt, mop, mur, nok, pab, pen, pkr, pln, ron, rsd, rub, sbd, scr,
+                     sdg, sek, shp, sle, sos, srd, ssp, stn, tmt, top, try, ttd,
+                     colon, emas, gold, kina, kip, lari, lek, lev, loti, mark, pula, real, sol, som, taka, tala]
+
 # Pola (regex) bagi seluruh isi sel, dalam huruf kecil, tanpa tanda baca dan tanpa yang di antara kurung.
 pola:
   rupiah: ["(rp|idr|rupiah)[0-9]*"]
-  mata_uang_asing: [usd, eur, euro, sgd, jpy, yen, gbp, aud, cny, rmb, yuan, myr, ringgit, krw, hkd, chf, sar, riyal, thb, inr, cad, nzd, aed,
-                    dolar, dollar, valas]
   kolom_mata_uang: ["(kode |jenis )?(mata ?uang|valuta)", "currency( code)?", curr, ccy]
   nomor_urut: ["no", nomor, (no|nomor) urut]
   # Judul yang berarti volume bila tidak ada kolom volume dan letaknya sebelum harga satuan.
@@ -23,8 +32,6 @@ pola:
     - total( ([ivx]{2,4}|[a-z]|[0-9]+))*
     - total (harga|biaya|pagu|nilai|anggaran|hps|rab|jumlah|pekerjaan|pek|divisi|paket|belanja|akhir|semua)( .*)?
     - total (keseluruhan|seluruhnya|sebelum|setelah|sesudah|termasuk|dengan|ppn|pajak|dibulatkan)( .*)?
-  # Baris jumlah hanya bila angkanya memang jumlah baris di atasnya: "Total Station" adalah barang.
-  mungkin_jumlah: ["(total|nilai|harga|biaya (total|konstruksi|fisik)|hps|rab|keseluruhan)( .*)?"]
   pajak:
     - (ppn|pajak|pajak ppn|pajak pertambahan nilai|dpp|dpp nilai lain|dasar pengenaan pajak)( ?[0-9].*| (x|dari|sebesar) .*)?
     - (ppn|p p n)( .*)?

@@ -13,9 +13,11 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Row, Sheet, cell_name, fill_merged
 from pbj_rules.importing.tables.conversion import Converter, Record
-from pbj_rules.importing.tables.currencies import find_currency_note, is_currency_column
+from pbj_rules.importing.tables.currencies import is_currency_column
+from pbj_rules.importing.tables.foreign_money import ForeignMoney
 from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.questions import AS_READ
 from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
 from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
 from pbj_rules.importing.tables.scales import find_unit_note
@@ -104,19 +106,30 @@ class Table:
     def converter(self) -> Converter:
         """Costs one pass over the sheet, to learn how each column writes its numbers and dates."""
         footnotes: dict[str, None] = {}
+        foreign = ForeignMoney.from_header(self.header)
 
         def scan() -> Iterator[Row]:
-            for row, reason in self.classify(Account()):
+            for row, reason in foreign.watch(self.classify(Account())):
                 if not reason:
                     yield row
-                elif reason == UNIT_NOTE and len(footnotes) < SEARCHED_ROWS:
-                    footnotes[find_unit_note(row) or find_currency_note(row)] = None
+                elif reason == UNIT_NOTE and len(footnotes) < SEARCHED_ROWS and (note := find_unit_note(row)):
+                    footnotes[note] = None
 
         converter = Converter.from_rows(self.header, scan(), self.sheet.name, self.file)
-        if not footnotes:
-            return converter
-        header = evolve(self.header, units=(*self.header.units, *footnotes))
-        return Converter.from_rows(header, self.rows(Account()), self.sheet.name, self.file)
+        if footnotes:
+            header = evolve(self.header, units=(*self.header.units, *footnotes))
+            converter = Converter.from_rows(header, self.rows(Account()), self.sheet.name, self.file)
+        return converter if foreign.first is None else evolve(converter, foreign=foreign)
+
+    def ask_currency(self, account: Account) -> Table:
+        """Return the table as a person has answered about a foreign currency that it names."""
+        mention = self.converter.foreign and self.converter.foreign.first
+        if not mention:
+            return self
+        text = f"Tabel menyebut {mention.currency} ({mention.source}); periksa apakah jumlahnya dalam rupiah."
+        choices = {"rupiah": "Semua jumlahnya sudah dalam rupiah", AS_READ: "Bukan rupiah: jumlah itu jangan diambil"}
+        is_rupiah = account.ask(text, choices) == "rupiah"
+        return evolve(self, header=evolve(self.header, is_rupiah=True)) if is_rupiah else self
 
     def rows(self, account: Account) -> Iterator[Row]:
         """The data rows. All other rows are recorded in ``account``."""

@@ -20,6 +20,7 @@ __all__ = [
     "NUMBER_KINDS",
     "REPEATED_HEADINGS",
     "SECTION",
+    "TAX",
     "TOTAL",
     "UNIT_NOTE",
     "UNUSED_CELLS",
@@ -38,7 +39,7 @@ SECTION: Final = "judul bagian atau catatan"
 REPEATED_HEADINGS: Final = "judul kolom yang diulang"
 UNUSED_CELLS: Final = "tidak ada isi di kolom yang dipakai"
 UNIT_NOTE: Final = "keterangan satuan angka"
-_TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
+TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
 _SIGNATURE: Final = "tanda tangan"
 
 _FIGURE: Final = re.compile(r"[-\u2212(=' ]*(?:(?:rp|idr)[. \xa0]*)?[0-9*]", re.IGNORECASE)
@@ -191,7 +192,7 @@ class _Classifier:
         figures = {role for role, cell in given.items() if is_figure(cell) and not _ZERO.fullmatch(cell_text(cell))}
         has_unit = cell_text(given.get(Role.UNIT)).lower() not in ("", "%", "ls", "x")
         if matches("pajak", label) and not (has_unit and Role.PRICE in figures):
-            return _TAX
+            return TAX
         # A SUM may be dragged over every column, but a total has no unit.
         if matches("jumlah", label) and not (Role.QUANTITY in figures and Role.UNIT in given and " " in label):
             return TOTAL

@@ -20,8 +20,8 @@ __all__ = [
     "ALIAS_FILE",
     "UNUSED",
     "choice_spellings",
-    "find_phrase",
     "get_implied_methods",
+    "get_words",
     "is_blank",
     "load_aliases",
     "matches",
@@ -68,6 +68,12 @@ def get_implied_methods() -> Mapping[str, str]:
     return dict(_vocabulary()["metode_tersirat"])
 
 
+@cache
+def get_words(name: str) -> frozenset[str]:
+    """Return one of the vocabulary's lists of words."""
+    return frozenset(_vocabulary()["kata"][name])
+
+
 def is_blank(cell: object) -> bool:
     """Whether a cell is empty or holds a placeholder such as `-` or `N/A`."""
     return cell is None or (isinstance(cell, str) and cell.lower() in _blanks())
@@ -81,12 +87,6 @@ def matches(pattern: str, text: str) -> bool:
 def mentions(pattern: str, text: str) -> bool:
     """Whether some words of a text, also those in brackets, fit one of the vocabulary's patterns."""
     return _phrases((pattern,)).search(_join_words(text)) is not None
-
-
-def find_phrase(pattern: str, text: str) -> str:
-    """Return the words by which a text `mentions` a pattern, in lower case; empty if it does not."""
-    found = _phrases((pattern,)).search(_join_words(text))
-    return found[0] if found else ""
 
 
 def remove_mentions(patterns: tuple[str, ...], text: str) -> str:

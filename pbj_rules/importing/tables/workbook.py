@@ -29,6 +29,7 @@ from pbj_rules.importing.tables.cells import (
     Merge,
     Row,
     Sheet,
+    build_error_cell,
     cell_name,
     cell_text,
     clean_text,
@@ -206,8 +207,7 @@ class _Workbook:
             case "d":
                 return simplify_date(from_ISO8601(text))
             case "e":
-                message = f"“{text:.40}” bukan isi sel yang utuh (sel {cell_name(line, column)})"
-                return BadCell(text, message, "perbaiki rumusnya, atau tulis nilainya")
+                return build_error_cell(text, line, column)
         return clean_text(text, line, column, self.limits.cell)
 
     def _read_number(self, text: str, style: str, line: int, column: int) -> Cell:

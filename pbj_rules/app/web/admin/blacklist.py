@@ -57,7 +57,7 @@ def upload_list(
     if refusal.problems:
         typed = {"tanggal": tanggal, "kolom": kolom}
         return _render(request, office.current_blacklist, 422, salah=refusal.problems, hilang=lost, **typed)
-    return _render(request, blacklist, laporan=account.lines())
+    return _render(request, blacklist, laporan=account)
 
 
 @ROUTES.post("/paket/{number}/daftar-hitam")

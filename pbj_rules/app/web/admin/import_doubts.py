@@ -10,6 +10,7 @@ from fastapi import Request, Response
 from pbj_rules.app.web.uploads import pack_upload, unpack_upload
 from pbj_rules.errors import InputError
 from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.questions import AS_READ
 
 __all__ = ["load_doubts", "save_doubts"]
 
@@ -21,7 +22,8 @@ _MAX_DOUBTS: Final = 20
 
 def save_doubts(answer: Response, package: int, account: Account) -> None:
     """Replace the doubts of the package's previous import."""
-    doubts = [" ".join(note.split()) for note in (account.gap, *account.notes) if "; periksa" in note]
+    differences = [question.text for question in account.questions if question.reply == AS_READ]
+    doubts = [" ".join(note.split()) for note in (*differences, *account.list_doubts())]
     for shown in range(min(len(doubts), _MAX_DOUBTS), -1, -1):
         more = [f"Dan {len(doubts) - shown} hal lain dari pratinjau."] * (shown < len(doubts))
         if len(packed := pack_upload("\n".join((*doubts[:shown], *more)))) <= _MAX_LENGTH:

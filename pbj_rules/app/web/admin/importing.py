@@ -44,6 +44,7 @@ from pbj_rules.importing.incoming import (
 from pbj_rules.importing.starts import parse_start
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.cells import name_sheet
+from pbj_rules.importing.tables.questions import UNANSWERED, select_replies
 from pbj_rules.importing.tables.reader import Table
 from pbj_rules.importing.tables.sources import SUFFIXES
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
@@ -191,7 +192,9 @@ def _bring_table(request: Request, who: str, into: Importing, sent: Sent, report
     if sent.take == "semua" and "tanggal" in sent.form:
         is_same_scope &= start == sent.form.get("tanggal_dilihat", start)
     is_seen = sent.seen == reading.choices and (is_same_scope or not into.arrival(reading.valid.records).matched)
-    if sent.take and is_seen and reading.valid.records and not unreadable.problems:
+    if sent.take and is_seen and reading.account.unanswered:
+        reading.problems.append(Problem(UNANSWERED, kode="tabel-perlu-dipastikan"))
+    elif sent.take and is_seen and reading.valid.records and not unreadable.problems:
         with Refusal() as refusal:  # valid rows may still clash with the package, as a second winner does
             return _take_rows(who, into, reading, sent, report)
         reading.problems.extend(refusal.problems)
@@ -228,7 +231,7 @@ class _Reading:
 
 def _read_table(into: Importing, target: Target, sent: Sent, report: Report) -> _Reading:
     """Raises InputError if no choice on the preview could make the file readable."""
-    office, file, account = into.office(), into.beginning(), Account(by_row=True)
+    office, file, account = into.office(), into.beginning(), Account(by_row=True, replies=select_replies(sent.form))
     check_size(sent.content)
     headings = Headings(office.folder, target)
     source = load_source(sent.content)

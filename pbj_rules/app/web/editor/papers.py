@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import Annotated, Any, Final, Literal
+from urllib.parse import parse_qsl
 
 from attrs import evolve
 from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
@@ -34,6 +35,7 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import to_pdf
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
+from pbj_rules.importing.tables.questions import UnansweredError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.refusal import UNCONFIRMED, select_questions
@@ -137,9 +139,11 @@ def pick_party(request: Request, by: By, tempat: Text, kunci: Text) -> Response:
 
 
 @ROUTES.post("/tempel")
-def paste(request: Request, by: By, tempat: Text, teks: Text, cara: PasteMode = "") -> Response:
-    """Takes rows from a spreadsheet."""
-    return _changed(request, lambda: by.paste(tempat, teks, cara))
+def paste(
+    request: Request, by: By, tempat: Text, teks: Text, cara: PasteMode = "", jawaban: Annotated[str, Form()] = ""
+) -> Response:
+    """Takes rows from a spreadsheet. ``jawaban``: the replies to its questions, as a query string."""
+    return _changed(request, lambda: by.paste(tempat, teks, cara, dict(parse_qsl(jawaban))))
 
 
 @ROUTES.post("/urung")
@@ -282,6 +286,9 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
         return _back(request) if is_shown else RedirectResponse(f"/paket/{sheet.package.id}", 303)
     try:
         sheet, news = change()
+    except UnansweredError as error:
+        question = error.questions[0]
+        return JSONResponse({"salah": question.text, "tanya": question.key, "pilihan": list(question.choices.items())})
     except InputError as error:
         reraise_outage(error)
         return JSONResponse({"salah": describe_problem(error.problems[0]), "kode": error.problems[0].kode})

@@ -261,15 +261,17 @@ function buka(e) {
     masuk.addEventListener("pointerdown", () => { diketik = false; });
     masuk.addEventListener("change", () => { if (!diketik) simpan(lanjut()); });
   }
-  const tempel = async (teks, cara = "") => {
+  const tempel = async (teks, cara = "", jawaban = {}) => {
     selesai = true;
-    const hasil = await kirim("tempel", { tempat, teks, cara });
+    const hasil = await kirim("tempel", { tempat, teks, cara, jawaban: new URLSearchParams(jawaban).toString() });
     if (hasil.salah) tolak(hasil);
     if (hasil.kode === "tempelan-perlu-dipilih") {
-      salah.append(tombol("Ganti seluruh tabel", () => tempel(teks, "ganti")), tombol(`Timpa mulai baris ${barisDari(tempat)}`, () => tempel(teks, "timpa")));
-      tampakkan(kotak);
+      salah.append(tombol("Ganti seluruh tabel", () => tempel(teks, "ganti", jawaban)), tombol(`Timpa mulai baris ${barisDari(tempat)}`, () => tempel(teks, "timpa", jawaban)));
     }
-    if (hasil.salah) return;
+    for (const [nilai, sebutan] of hasil.pilihan ?? []) {
+      salah.append(tombol(sebutan, () => tempel(teks, cara, { ...jawaban, [hasil.tanya]: nilai })));
+    }
+    if (hasil.salah) return tampakkan(kotak);
     terbuka = null;
     buka(berikut(tempat));
   };

@@ -1,0 +1,79 @@
+"""Doubts a quantity that is negative, zero or a part of a countable thing, and one that a price cannot multiply."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any, Final
+
+from pbj_rules.documents.fields.guard_terms import QuantityLimits, is_named
+from pbj_rules.documents.guards.declared_values import DeclaredList, DeclaredValue, Slip
+from pbj_rules.engine.result import ODD_QUANTITY
+from pbj_rules.values.formatting import kapital_awal
+from pbj_rules.values.quantities import list_factors, quantity_unit
+from pbj_rules.values.text import fold_text
+
+__all__ = ["doubt_quantities"]
+
+_UNIT: Final = "satuan"
+_PRICE: Final = "harga_satuan"
+_AMOUNT: Final = "jumlah"
+
+
+def doubt_quantities(
+    quantities: Sequence[DeclaredValue],
+    lists: Sequence[DeclaredList],
+    limits: QuantityLimits,
+    read: Callable[[str], Any],
+) -> Iterator[Slip]:
+    """Yield at most one doubt for each quantity. ``read``: gives a table as its paper prints it."""
+    rows = {f"{listed.place}[{number}]": row for listed in lists for number, row in enumerate(listed.rows, 1)}
+    for quantity in quantities:
+        if slip := _doubt_quantity(quantity, rows.get(quantity.record, {}), limits, read):
+            yield slip
+
+
+def _doubt_quantity(
+    quantity: DeclaredValue, row: Mapping[str, Any], limits: QuantityLimits, read: Callable[[str], Any]
+) -> Slip | None:
+    def doubt(words: str, *, is_certain: bool = False) -> Slip:
+        message = f"{kapital_awal(quantity.title)} tertulis “{quantity.value}”{words}"
+        return Slip(ODD_QUANTITY, (quantity.place,), message, is_certain=is_certain)
+
+    factors = list_factors(str(quantity.value))
+    is_multiplied = _PRICE in row and _AMOUNT not in row
+    if is_multiplied and not factors:
+        remedy = "Tulis angkanya lalu satuannya, mis. 2,5 m3."
+        return doubt(f", yang bukan satu bilangan, sehingga harganya tidak terhitung. {remedy}", is_certain=True)
+    for number, unit in factors:
+        if number < 0:
+            return doubt(", yaitu kurang dari nol. Tulis banyaknya yang sebenarnya.", is_certain=True)
+        if number == 0 and not is_named(quantity.name, limits.may_be_zero):
+            return doubt(". Isi banyaknya, atau hapus baris itu.")
+        if is_multiplied and unit.startswith("%"):
+            return doubt(", dan harga satuannya dikalikan dengan angka itu, bukan perseratusnya. Apakah itu maksudnya?")
+        if number != int(number):
+            counted = unit or row.get(_UNIT) or _find_ordered_unit(quantity, row, limits, read)
+            if counted and not _is_divisible(counted, limits):
+                return doubt(f". Apakah “{counted}” memang dapat dibagi?")
+    return None
+
+
+def _find_ordered_unit(
+    quantity: DeclaredValue, row: Mapping[str, Any], limits: QuantityLimits, read: Callable[[str], Any]
+) -> str:
+    """Return the unit of what was ordered, for a quantity that arrived: by its description, else by its position."""
+    source = limits.unit_sources.get(quantity.name)
+    ordered = (read(source) or ()) if source else ()
+    position = int(quantity.record.rpartition("[")[2].rstrip("]")) if ordered else 0
+    name = fold_text(row.get("uraian", ""))
+    namesakes = [item for item in ordered if fold_text(item.get("uraian")) == name]
+    for item in namesakes or ordered[position - 1 : position]:
+        return str(item.get(_UNIT) or quantity_unit(str(item.get("volume"))) or "")
+    return ""
+
+
+def _is_divisible(unit: str, limits: QuantityLimits) -> bool:
+    """Things to count are without number, and measures are few. `orang bulan` has a measure."""
+    words = re.findall(r"[a-z]+", unit.casefold())
+    return not words or any(is_named(word, limits.divisible_units) for word in words)
