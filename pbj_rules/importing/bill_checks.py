@@ -24,7 +24,6 @@ from pbj_rules.values.money import Money
 __all__ = [
     "check_closing",
     "check_columns",
-    "check_difference",
     "check_discounts",
     "check_left_out",
     "check_lost_discounts",
@@ -34,6 +33,7 @@ __all__ = [
     "check_tax",
     "check_total",
     "compute_amount",
+    "find_difference",
     "find_tax",
     "multiply",
 ]
@@ -169,13 +169,12 @@ def _name_columns(table: Table, columns: Sequence[int]) -> str:
     return ", ".join(f"“{table.headings[column]:.40}” (ke-{column + 1})" for column in columns)
 
 
-def check_difference(table: Table, sums: Sums, total: FileTotal | None, *, is_alone: bool) -> Iterator[str]:
-    """Yield how the items differ from the table's totals.
+def find_difference(table: Table, sums: Sums, total: FileTotal | None, *, is_alone: bool) -> str:
+    """Return how the items differ from the table's totals; empty if they do not.
 
     ``is_alone``: no other table is read. A missed grand total is then asked about once the rows are ticked.
     """
-    if sums.difference and not (is_alone and _is_about_own_total(sums, total, table)):
-        yield sums.difference
+    return "" if is_alone and _is_about_own_total(sums, total, table) else sums.difference
 
 
 def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money) -> Iterator[str]:

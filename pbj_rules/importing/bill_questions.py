@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from attrs import frozen
+from attrs import Factory, frozen
 
 from pbj_rules.importing.item_values import StoredItem, compute_amount
 from pbj_rules.importing.subtotals import Closing, is_near
@@ -36,11 +36,15 @@ TaxRule = Callable[[Money], PaperTax | None]  # from the sum of the items
 
 @frozen
 class BillQuestions:
-    """Asks through an account. ``prefix``: names the sheet, if several are read. ``rule``: the paper's PPN."""
+    """Asks through an account.
+
+    ``prefix``: names the sheet, if several are read. ``rule``: the paper's PPN. ``asked``: the lines in question.
+    """
 
     account: Account
     prefix: str = ""
     rule: TaxRule | None = None
+    asked: set[int] = Factory(set)
 
     def ask(self, text: str) -> None:
         """Ask whether the items are right, although the table says otherwise."""
@@ -59,10 +63,11 @@ class BillQuestions:
             f"{self.prefix}Baris {row.line} (“{row.label:.40}”) berisi {rupiah(row.amount)}, sama dengan {same} "
             f"di atasnya; periksa apakah itu butir atau {'pajak' if row.is_tax else 'subtotal'}."
         )
+        self.asked.add(row.line)
         reply = self.account.ask(text, {_ITEM: "Butir", AS_READ: "Pajak" if row.is_tax else "Subtotal atau total"})
         if reply:
             return reply == _ITEM
-        return mentions("keuntungan", row.label) if row.is_tax else is_counted
+        return closing.is_numbered or (mentions("keuntungan", row.label) if row.is_tax else is_counted)
 
     def ask_added_tax(self, doubt: str, base: Money, tax: Money) -> Decimal | None:
         """Return the factor by which a person has all prices raised to hold the table's tax; None to leave them."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
+from functools import partial
 from math import inf
 from typing import Final, NamedTuple
 
@@ -24,7 +25,7 @@ from pbj_rules.importing.item_values import (
     store_item,
 )
 from pbj_rules.importing.sections import find_sections
-from pbj_rules.importing.subtotals import Closing, Line, Stated, Sums, find_closing_rows, find_items
+from pbj_rules.importing.subtotals import Line, Stated, Sums, find_closing_rows, find_items
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Doubt, cell_text
 from pbj_rules.importing.tables.layout import Role
@@ -36,6 +37,7 @@ from pbj_rules.values.money import Money
 __all__ = ["Bill", "read_as_items", "read_bill"]
 
 _ANALYSIS_ROWS: Final = 15  # a printed page of a long bill has more
+_READINGS: Final = 4  # totals that one reading finds may change which rows the next takes for headings
 
 
 @frozen
@@ -46,7 +48,7 @@ class Bill:
     ``stated``: the file's own total for them. ``closing``: the table's totals and taxes.
     ``sections``: the titles above each row, by line.
     ``repeats``: it is many small tables under the same headings, without a grand total, as a price analysis is.
-    ``tax``: as `find_tax` gives it.
+    ``tax``: as `find_tax` gives it. ``difference``: how its items miss its totals, if they do.
     """
 
     records: Sequence[Record]
@@ -59,6 +61,7 @@ class Bill:
     sections: Mapping[int, tuple[str, ...]]
     repeats: bool
     tax: tuple[Money, Money] | None
+    difference: str
 
 
 @frozen(kw_only=True)
@@ -134,10 +137,10 @@ def read_bill(
     rows, totals = _ask_about_tax(columns, rows, charges.sums, totals, questions)
     items = _describe_items(columns.table, rows, charges)
     reading = _Reading(columns, rows, charges, items, totals)
-    bill = _build_bill(reading)
+    bill = _build_bill(reading, is_alone=not one_of_several)
 
     _record_rows(reading, account, takes_discount=takes_discount)
-    for text in _list_differences(reading, is_alone=not one_of_several, takes_discount=takes_discount):
+    for text in _list_differences(reading, takes_discount=takes_discount):
         questions.ask(text)
     for note in _list_notes(reading, bill, takes_discount=takes_discount):
         account.note(questions.prefix + note)
@@ -145,26 +148,21 @@ def read_bill(
 
 
 def _read_rows(columns: BillColumns, questions: BillQuestions) -> tuple[BillRows, _Charges]:
-    """Tell the rows apart. If the amounts show totals or taxes among the items, do so again with those."""
+    """Tell the rows apart. While the amounts show totals or taxes among the items, do so again with those."""
     table, places = columns.table, map_places(columns.table.fields)
     numbers = read_row_numbers(table)
-    rows = classify_rows(columns, numbers)
-    charges = _judge_rows(table, rows)
-    if Role.DESCRIPTION not in places:
-        return rows, charges
-    totals = {line for line, reason in charges.reasons.items() if reason == TOTAL}
-    lines = [*charges.sums.items, *(line for line in rows.lines if line.record.line in totals)]
-    asked: set[int] = set()
-
-    def is_item(closing: Closing) -> bool:
-        asked.add(closing.row.line)
-        return questions.is_item(closing, totals=totals, is_counted=charges.sums.whole is not None)
-
-    closing = find_closing_rows(lines, rows.stated, rows.cuts, places, is_item)
-    if any(row.is_tax or row.line not in totals for row in closing):
+    closing: list[Stated] = []
+    for _ in range(_READINGS):
         rows = classify_rows(columns, numbers, closing)
         charges = _judge_rows(table, rows)
-    told = tuple(f"Baris {line} (" for line in asked)  # one row gives one message
+        totals = {line for line, reason in charges.reasons.items() if reason == TOTAL}
+        lines = [*charges.sums.items, *(line for line in rows.lines if line.record.line in totals)]
+        is_item = partial(questions.is_item, totals=totals, is_counted=charges.sums.whole is not None)
+        found = find_closing_rows(lines, rows.stated, rows.cuts, places, is_item) if Role.DESCRIPTION in places else []
+        if all(row.line in totals and not row.is_tax for row in found):
+            break
+        closing += found
+    told = tuple(f"Baris {line} (" for line in questions.asked)  # one row gives one message
     return rows, evolve(charges, notes=[note for note in charges.notes if not note.startswith(told)])
 
 
@@ -300,7 +298,7 @@ def _choose_total(columns: BillColumns, rows: BillRows, sums: Sums, net: Money) 
     return total._replace(slack=max(total.slack, sums.slack) + abs(Decimal(written_minus_stored)))
 
 
-def _build_bill(reading: _Reading) -> Bill:
+def _build_bill(reading: _Reading, *, is_alone: bool) -> Bill:
     """Return what other modules need of a reading."""
     rows, charges, totals = reading.rows, reading.charges, reading.totals
     with_unpriced = totals.net + rows.add_stored(charges.left_out)
@@ -316,6 +314,7 @@ def _build_bill(reading: _Reading) -> Bill:
         sections=reading.items.sections,
         repeats=_is_many_small_tables(reading),
         tax=totals.tax,
+        difference=bill_checks.find_difference(reading.columns.table, charges.sums, totals.stated, is_alone=is_alone),
     )
 
 
@@ -350,12 +349,11 @@ def _list_cuts_before_tax(reading: _Reading) -> list[Stated]:
     return [cut for cut in reading.rows.cuts if cut.line < first_tax]
 
 
-def _list_differences(reading: _Reading, *, is_alone: bool, takes_discount: bool) -> Iterator[str]:
-    """Yield each way in which the paper's total would not be the table's."""
-    columns, rows, charges, _, totals = reading
+def _list_differences(reading: _Reading, *, takes_discount: bool) -> Iterator[str]:
+    """Yield what keeps the paper's total from being the table's, even if the items add up."""
+    rows, totals = reading.rows, reading.totals
     for line, cell in rows.unread.items():
         yield f"Jumlah di baris {line} tidak terbaca (“{cell:.40}”); periksa apakah butirnya {rupiah(totals.net)}."
-    yield from bill_checks.check_difference(columns.table, charges.sums, totals.stated, is_alone=is_alone)
     taken = _list_cuts_before_tax(reading) if takes_discount else []
     yield from bill_checks.check_lost_discounts([cut for cut in rows.cuts if cut not in taken], totals.net)
 

@@ -15,6 +15,7 @@ from pbj_rules.importing.bill_columns import locate_roles
 from pbj_rules.importing.bill_questions import TaxRule
 from pbj_rules.importing.bill_reader import Bill, read_bill
 from pbj_rules.importing.bill_sheets import check_overlap
+from pbj_rules.importing.file_totals import adds_up
 from pbj_rules.importing.subtotals import is_near
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Row, cell_text
@@ -163,6 +164,7 @@ def read_bills(
     read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount, rule=rule)
     bills = [(table, read(table, account)) for table in tables]
     bills = _name_sites(bills)
+    _ask_about_differences(bills, account)
     overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
     for note in overlaps:
         account.note(note)
@@ -170,6 +172,16 @@ def read_bills(
         account.ask(question, {AS_READ: "Ambil butirnya; PPN saya tentukan di naskahnya"})
     account.total = _find_common_total([bill for _, bill in bills]) or account.total
     return bills
+
+
+def _ask_about_differences(bills: Sequence[tuple[Table, Bill]], account: Account) -> None:
+    """The total below the last of several tables may be that of them all."""
+    net = sum(bill.total for _, bill in bills)
+    for table, bill in bills:
+        own = bill.stated if bill.stated and bill.stated.sheet == table.sheet.name else None
+        is_for_all = len(bills) > 1 and own is not None and adds_up(own, net)
+        if bill.difference and not is_for_all:
+            account.ask(f"Lembar “{table.sheet.name}”: {bill.difference}" if len(bills) > 1 else bill.difference)
 
 
 def _find_common_total(bills: Sequence[Bill]) -> FileTotal | None:

@@ -11,6 +11,7 @@ from attrs import Factory, define
 
 from pbj_rules.importing.bill_columns import locate_roles, map_places, read_amount
 from pbj_rules.importing.subtotals import Line, Stated, is_near
+from pbj_rules.importing.subtotals.rounding import count_parts
 from pbj_rules.importing.tables.cells import cell_text
 from pbj_rules.importing.tables.layout import Role
 from pbj_rules.importing.tables.reader import Table
@@ -138,7 +139,22 @@ def _read_hints(table: Table, lines: Sequence[Line]) -> _Hints:
         # A lump sum without an amount may be unused. That a total lacks it does not make it a discount.
         if Role.AMOUNT not in places or line.record.values.get(places[Role.AMOUNT]):
             charged.add(line.record.line)
-    return _Hints(negative, named, {*negative, *named, *charged}, has_volumes=len(unmeasured) < len(lines))
+    possible = {*negative, *named, *(charged - _list_restated(lines))}
+    return _Hints(negative, named, possible, has_volumes=len(unmeasured) < len(lines))
+
+
+def _list_restated(lines: Sequence[Line]) -> set[int]:
+    """Return the lines of subtotals and of what they add up. Subtracting one side would only cancel the other."""
+    restated: set[int] = set()
+    passed: list[int] = []
+    sums: list[Money] = [0]
+    for line in lines:
+        if line.bare and (parts := count_parts(line.amount, sums, end=len(passed))):
+            restated.update([line.record.line, *passed[-parts:]])
+        elif line.amount:
+            passed.append(line.record.line)
+            sums.append(sums[-1] + line.amount)
+    return restated
 
 
 def _add_up(lines: Sequence[Line], stated: Sequence[Stated], hints: _Hints) -> _Tally:

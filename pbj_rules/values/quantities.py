@@ -73,7 +73,7 @@ def list_factors(text: str) -> tuple[Factor, ...]:
     is_negative = re.match(_MINUS, written) is not None
     written = re.sub(rf"^(?:{_DASH}|\+)|(?<=[0-9])\.$", "", written)
     parts = re.split(_TIMES, written)
-    if not all(map(find_figures, parts)):  # `5 orang x bulan` has one factor
+    if not all(re.search(r"\d", part) for part in parts):  # `5 orang x bulan` has one factor
         parts = [written]
     try:
         first, *others = (_parse_factor(part.strip()) for part in parts)

@@ -77,7 +77,7 @@ def test_hand_made_bills(name, total, first, question):
         (SUMMED + "|Diskon 5%||||50.000\n|Jumlah||||950.000\n|PPN||||104.500\n|Total||||1.054.500", 1_000_000, CUT),
         (SUMMED + "|Diskon||||(50.000)\n|Total||||950.000", 1_000_000, CUT),
         (SUMMED + "|Subsidi||||50.000\n|Dibayar||||950.000", 1_000_000, CUT),
-        (SUMMED + "|Ongkos||||20.000\n|Promo||||50.000\n|Total||||970.000", 1_020_000, CUT),
+        (SUMMED + "|Ongkos||||20.100\n|Promo||||50.000\n|Total||||970.100", 1_020_100, CUT),
         (SUMMED + "|PPN||||110.000\n|Promo||||50.000\n|Total||||1.060.000", 1_000_000, CUT),
         (SUMMED + "|Promo|5|%|10.000|50.000\n|Total||||950.000", 1_000_000, CUT),
         (HEAD + ROW + "2|Tukar tambah|1|ls|-50.000|-50.000", 1_000_000, CUT),

@@ -25,7 +25,7 @@ def test_paste_names_ten_bad_cells_and_counts_the_rest():
     pasted = paste("Galian\t10\t1x00\n" * 12)
     assert len(pasted.rows) == 12
     assert pasted.message.count(", Harga Satuan: ") == 10
-    assert "2 sel lain juga tidak terbaca" in pasted.message
+    assert "2 baris lain juga tidak terbaca" in pasted.message
 
 
 def test_nameless_package_is_refused_and_cancelled_one_is_marked():

@@ -92,8 +92,8 @@ def test_a_total_that_nothing_gives_is_said_first_with_both_figures(sheets, stat
 @pytest.mark.parametrize("last", [16_050_000, 16_000_000])
 def test_a_subtotal_is_not_the_files_total(last):
     rows, account = propose({"RAB": [*DETAILS[:-1], total("JUMLAH", last)]})
-    assert (add_up(rows), account.total, ask(account)) == (NET, None, "")
-    assert any("periksa" in line for line in account.lines()) == (last != 16_050_000)
+    assert (add_up(rows), account.total) == (NET, None)
+    assert len(account.questions) == len(account.list_open()) == (last != 16_050_000)
 
 
 def test_details_on_several_sheets_give_the_summarys_total_together():
@@ -197,7 +197,7 @@ def test_a_unit_is_kept_beside_an_empty_factor():
 
 def test_the_summarys_word_on_tax_holds_for_its_details():
     recap = [HEADINGS, *SUMMARY, total("Jumlah termasuk PPN", NET)]
-    assert any("sudah termasuk PPN" in note for note in propose({"RAB": [*recap, *DETAILS]})[1].notes)
+    assert "sudah termasuk PPN" in ask(propose({"RAB": [*recap, *DETAILS]})[1])
 
 
 @pytest.mark.parametrize(

@@ -126,8 +126,8 @@ def test_a_date_is_found_in_prose(text):
         ("1.250 m²", "1250", "m²"),
         ("10kg", "10", "kg"),
         ("2x3 box", "6", None),
-        ("5 sak 50kg", "5", None),
-        ("-5 m", "-5", None),
+        ("5 sak 50kg", "5", "sak 50kg"),
+        ("-5 m", "-5", "m"),
     ],
 )
 def test_quantity_amount_and_unit(text, amount, unit):

@@ -10,17 +10,19 @@ from typing import Final, NamedTuple
 
 from attrs import Factory, define
 
-from pbj_rules.importing.subtotals.lines import Line, Stated
-from pbj_rules.importing.subtotals.rounding import count_parts, is_near, is_rounded
+from pbj_rules.importing.subtotals.lines import Line, Stated, are_siblings
+from pbj_rules.importing.subtotals.rounding import THOUSAND, count_parts, is_near, is_rounded, measure_gap
 from pbj_rules.importing.tables.cells import BadCell, cell_text
 from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.vocabulary import get_highest_rate
 from pbj_rules.values.money import Money
 from pbj_rules.values.number_words import find_decimals
+from pbj_rules.values.numbers import round_decimal
 
 __all__ = ["Closing", "find_closing_rows"]
 
 _MAX_EXTRAS: Final = 4  # the taxes and discounts above a total whose signs are tried
-_STEPS: Final = 2_000  # a rate is a multiple of 0,05%
+_FINEST: Final = Decimal("0.05")  # a rate is a multiple of this percentage
 _WORD: Final = re.compile(r"[^\W\d_]{2}")
 
 
@@ -28,12 +30,14 @@ class Closing(NamedTuple):
     """A row whose amount follows from those above: their sum, or a ``percent`` of a ``base``.
 
     ``is_sure``: it adds a tax or takes off a discount, which chance does not bring about.
+    ``is_numbered``: as the item above it is.
     """
 
     row: Stated
     base: Money = 0
-    percent: Decimal | None = None
+    percent: int | Decimal | None = None
     is_sure: bool = False
+    is_numbered: bool = False
 
 
 @define
@@ -42,7 +46,7 @@ class _Above:
 
     Attributes:
         sums: The running sum of the items, from 0.
-        start: How many of them precede the current section.
+        start: How many of them precede the current section. ``closed``: how many precede the last total.
         total: The last total, unless a measured item followed it.
         extras: The taxes and discounts since then.
         taxes: All taxes, added up. ``cuts``: all discounts.
@@ -50,6 +54,7 @@ class _Above:
 
     sums: list[Money] = Factory(lambda: [0])
     start: int = 0
+    closed: int = 0
     total: Money = 0
     extras: list[Money] = Factory(list)
     taxes: Money = 0
@@ -62,10 +67,9 @@ class _Above:
         return [base for base in (self.total, net - self.cuts, net, net - self.sums[self.start]) if base > 0]
 
     def add_item(self, amount: Money, *, is_measured: bool) -> None:
-        if self.total and is_measured:
-            self.start, self.total = len(self.sums) - 1, 0
+        self.start = self.closed
         if is_measured:
-            self.extras = []
+            self.total, self.extras = 0, []
         self.sums.append(self.sums[-1] + amount)
 
     def add_stated(self, row: Stated, *, is_cut: bool = False) -> None:
@@ -74,7 +78,7 @@ class _Above:
             self.cuts += row.amount if is_cut else 0
             self.taxes += 0 if is_cut else row.amount
         else:
-            self.total, self.extras = row.amount, []
+            self.total, self.extras, self.closed = row.amount, [], len(self.sums) - 1
 
     def list_totals(self) -> Iterator[Money]:
         """Yield what the taxes and discounts make of the sums."""
@@ -93,20 +97,26 @@ def find_closing_rows(
     is_item: Callable[[Closing], bool],
 ) -> list[Stated]:
     """Return the totals and taxes among a bill's lines. ``is_item``: decides about each row that may be one."""
-    above, found = _Above(), []
+    above, found, last_item = _Above(), [], None
+    has_volumes = not all(line.bare for line in lines)
     cut_lines = {cut.line for cut in cuts}
     rows: list[Line | Stated] = [*lines, *(row for row in (*stated, *cuts) if row.line)]
     for row in sorted(rows, key=lambda row: row.line if isinstance(row, Stated) else row.record.line):
         if isinstance(row, Stated):
-            above.add_stated(row, is_cut=row.line in cut_lines)
+            is_cut = row.line in cut_lines
+            explained = None if is_cut or row.is_tax else _explain(row, above, has_volumes)
+            above.add_stated(explained.row if explained else row, is_cut=is_cut)  # `Jumlah PPN` is a tax
             continue
         amount = _find_lone_amount(row, places)
-        closing = _explain(Stated(row.record.line, amount, _find_label(row)), above) if amount else None
+        closing = _explain(Stated(row.record.line, amount, _find_label(row)), above, has_volumes) if amount else None
+        if closing is not None and last_item is not None:
+            closing = closing._replace(is_numbered=are_siblings(row, last_item))
         if closing is not None and not is_item(closing):
             found.append(closing.row)
             above.add_stated(closing.row)
         elif row.amount:
             above.add_item(row.amount, is_measured=not amount)
+            last_item = row
     return found
 
 
@@ -127,25 +137,33 @@ def _find_label(line: Line) -> str:
     return " ".join(cell for cell in line.record.cells.values() if isinstance(cell, str) and _WORD.search(cell))
 
 
-def _explain(row: Stated, above: _Above) -> Closing | None:
+def _explain(row: Stated, above: _Above, has_volumes: bool) -> Closing | None:
     items = len(above.sums) - 1
     if any(is_near(row.amount, total, items + 1) for total in above.list_totals()):
         return Closing(row, is_sure=True)
     parts = count_parts(row.amount, above.sums, end=items)
     is_sum = parts > 1 or (parts == 1 and items - above.start == 1)  # neighbours often cost the same
-    if is_sum or any(is_rounded(row.amount, base) for base in above.bases[:2]):
+    is_cut_short = row.amount % THOUSAND == 0 and measure_gap(row.amount, above.total) < THOUSAND
+    if is_sum or is_cut_short or any(is_rounded(row.amount, base) for base in above.bases[:2]):
         return Closing(row)
+    # In a plain list of round amounts, nearly each is some rate of those above.
+    is_set_apart = has_volumes or above.total or "%" in row.label
     for base in above.bases:
-        if percent := _find_percent(row, base):
+        percent = _find_percent(row, base)
+        if percent and (is_set_apart or percent <= get_highest_rate()):
             return Closing(row._replace(is_tax=True), base, percent)
     return None
 
 
-def _find_percent(row: Stated, base: Money) -> Decimal | None:
+def _find_percent(row: Stated, base: Money) -> int | Decimal | None:
     """Return the round rate that gives a row from a base. One that the row names may have been rounded further."""
     for named in find_decimals(row.label) if "%" in row.label else ():
         if is_near(row.amount, base * named / 100, 1):
             return named
-    steps = round(Decimal(row.amount) / base * _STEPS)
-    is_round = abs(Decimal(base) * steps / _STEPS - row.amount) <= min(Decimal(1), Decimal(base) / 100_000)
-    return Decimal(steps * 100) / _STEPS if is_round and 0 < steps < _STEPS else None
+    exact = Decimal(row.amount) * 100 / base
+    # A small sum has a fine rate near any amount, so its slack is less.
+    for step, slack in ((Decimal(1), Decimal(1)), (_FINEST, min(Decimal(1), Decimal(base) / 100_000))):
+        percent = round(exact / step) * step
+        if 0 < percent < 100 and measure_gap(base * percent / 100, row.amount) <= slack:
+            return round_decimal(percent)
+    return None

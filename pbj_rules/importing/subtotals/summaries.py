@@ -76,7 +76,11 @@ class _Judge:
         is_parent = below.nearest.number.startswith(f"{line.number}.")
         if not (line.bare or is_parent):
             return False
-        return self._accepts(line, below.nearest, _count_nearest_parts(line, below))
+        parts = _count_nearest_parts(line, below)
+        is_deeper = below.nearest.number and not are_siblings(line, below.nearest)
+        if parts == 1 and below.nearest.bare and not is_deeper:  # rather an item above its subtotal
+            return False
+        return self._accepts(line, below.nearest, parts)
 
     def _accepts(self, line: Line, nearest: Line, parts: int) -> bool:
         """Return whether a row that equals so many rows next to it counts as their summary."""

@@ -28,10 +28,10 @@ _RESAVE: Final = "simpan tabelnya sebagai .xlsx atau .csv"
 
 def describe_limits(kind: str) -> str:
     """What calamine does not report, for the account."""
-    merges = ", sel gabungan" if kind == "ods" else ""
+    merges = " serta sel gabungan" if kind == "ods" else ""
     return (
-        f"Dalam berkas .{kind}, baris dan kolom tersembunyi{merges} tidak dapat dikenali, dan ikut dibaca. "
-        "Coretan dan format ribuan juga tidak terbaca. Simpan sebagai .xlsx agar semuanya diperiksa."
+        f"Dalam berkas .{kind}, baris dan kolom tersembunyi{merges} tidak dapat dikenali: yang tersembunyi "
+        "ikut dibaca. Coretan dan format ribuan juga tidak terbaca. Simpan sebagai .xlsx agar semuanya diperiksa."
     )
 
 

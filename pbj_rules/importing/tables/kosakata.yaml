@@ -6,6 +6,9 @@ kosong: [__hive_default_partition__, "-", "–", "—", "--", "n/a", "none", "nu
 # Metode yang tersirat bila kolom pembantu ini terisi.
 metode_tersirat: {_swakelola: Swakelola}
 
+# Dalam daftar tanpa volume dan tanpa subtotal, baris yang sebesar paling banyak sekian persen dari baris di atasnya ditanyakan.
+tarif_tertinggi: 15
+
 # Kode dan nama mata uang diambil dari Babel. Ini hanya kekecualiannya.
 kata:
   nama_lain: [poundsterling, sterling, renminbi, rmb, valas]

@@ -20,6 +20,7 @@ __all__ = [
     "ALIAS_FILE",
     "UNUSED",
     "choice_spellings",
+    "get_highest_rate",
     "get_implied_methods",
     "get_words",
     "is_blank",
@@ -61,6 +62,11 @@ def choice_spellings(choices: Iterable[str], words: Mapping[str, str] | None = N
     own = {normalize_heading(choice): choice for choice in choices}
     printed = [((words or {}).get(choice, choice), choice) for choice in own.values()]
     return {normalize_heading(name): choice for name, choice in (*list_spellings(own.values()), *printed)} | own
+
+
+def get_highest_rate() -> int:
+    """Return the highest percentage that a tax or a fee is taken to have."""
+    return int(_vocabulary()["tarif_tertinggi"])
 
 
 def get_implied_methods() -> Mapping[str, str]:

@@ -35,7 +35,7 @@ def test_an_ods_keeps_its_types_and_says_what_it_hides():
     rows = ("<table:table-cell/>", "".join(map(ods_text, ("Nama", "Pagu", "Tanggal"))), ods_text("Meja") + number + day)
     values, account = read(build_ods("".join(f"<table:table-row>{row}</table:table-row>" for row in rows)))
     assert values == [{"nama": "Meja", "pagu": 1399.5, "tanggal": date(2026, 2, 3)}]
-    assert "tersembunyi, sel gabungan serta rumus yang salah" in account.notes[0]
+    assert "tersembunyi serta sel gabungan" in account.notes[0]
 
 
 def test_a_sheet_too_large_for_memory_is_refused():

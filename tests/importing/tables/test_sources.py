@@ -153,7 +153,8 @@ def test_the_account_counts_everything_and_keeps_little():
         account.skip(line, "baris jumlah")
         account.refuse(line, f"sebab {line}")
     lines = account.lines()
-    assert lines[:4] == [
+    assert lines[0] == "Baris 1 ditolak: sebab 1."
+    assert lines[-5:-1] == [
         "2 baris diambil, 1.000 dilewati, 1.000 ditolak.",
         "Lembar “PUPR”: 2 baris diambil.",
         "Lembar “lama” tidak dibaca: tersembunyi.",

@@ -38,6 +38,14 @@ class Preview:
             box.checked = not box.checked
         return self
 
+    def list_questions(self):
+        return self.tree.xpath("//fieldset[contains(@class, 'tanya-tabel')]/legend/text()")
+
+    def answer_all(self, reply="terbaca"):
+        for choice in self.tree.xpath(f"//fieldset[contains(@class, 'tanya-tabel')]//input[@value='{reply}']"):
+            choice.checked = True
+        return self
+
     def take(self, how="baru"):
         self.send(ambil=how)
         assert self.answer.history, self.text

@@ -83,7 +83,8 @@ def test_the_multiplier_is_asked(desk, program):
 def test_a_bill_reads_rightly(desk, program, name, column, values, total):
     preview = Preview(program, name, HPS)
     assert f"Yang akan disimpan: {len(values)} baris, {rupiah(total)}" in preview.text
-    preview.take()
+    assert len(preview.list_questions()) == (name == "5b")  # its PPN is not that of the package's year
+    preview.answer_all().take()
     assert [row[column] for row in desk.package(1).stored.file["isian"]["hps"]["rincian"]] == values
     assert rupiah(total * 110 // 100) in whole_text(desk.download(1, "hps"))
 
@@ -169,8 +170,8 @@ def test_a_lists_subtotal_is_not_shown_as_its_total(program, last, said):
 def test_a_workbook_comes_in_with_its_own_total_and_sections(desk, program, layout):
     preview = Preview(program, workbooks.write_workbook(**LAYOUTS[layout]), HPS)
     assert re.search(r"4 baris, Rp20\.050\.000,00\. Jumlah dalam berkas \(baris \d+\): Rp20\.050\.000", preview.text)
-    assert not preview.tree.xpath("//*[@id='selisih']")
-    preview.take()
+    assert all(question.startswith("RAB menyebut PPN") for question in preview.list_questions())
+    preview.answer_all().take()
     printed = whole_text(desk.download(1, "hps"))
     assert re.search(r"(?s)Pekerjaan Tanah.*Galian parit.*Rp4\.000\.000.*Pekerjaan Pagar.*Rp22\.055\.000", printed)
 
@@ -179,11 +180,11 @@ def test_a_workbook_comes_in_with_its_own_total_and_sections(desk, program, layo
 def test_a_missed_total_is_said_first_and_the_person_chooses(desk, program):
     summary = [workbooks.HEADINGS, *workbooks.OUTDATED, *workbooks.close(18_000_000)]
     preview = Preview(program, workbooks.write_workbook(RAB=[*summary, *DETAILS]), HPS)
-    (gap,) = preview.tree.xpath("//h1/following-sibling::*[1][@id='selisih']/text()")
+    gap = preview.list_questions()[0]
     assert "Rp18.000.000,00, tetapi butirnya memberi Rp20.050.000,00" in gap
     assert "4 baris, Rp20.050.000" in preview.send(lembar="RAB").text
-    assert not preview.send(lembar="RAB, baris 1-7").tree.xpath("//*[@id='selisih']")
-    preview.take()
+    assert "tidak cocok" not in preview.send(lembar="RAB, baris 1-7").text
+    preview.answer_all().take()
     assert len(desk.package(1).stored.file["isian"]["hps"]["rincian"]) == 2
 
 

@@ -1,5 +1,7 @@
 """A RAB's own PPN is compared with the one that the package's paper will show."""
 
+import re
+
 import pytest
 
 from pbj_rules.app.editor.paper_tax import add_tax_rule
@@ -16,6 +18,12 @@ def bill(label, tax):
     return rows.replace("|", "\t")
 
 
+def answer(preview):
+    """Return the form that takes the rows as they were read."""
+    replies = dict.fromkeys(re.findall(r"jawab_tabel_\w+", preview), "terbaca")
+    return fields(preview) | replies | {"ambil": "baru"}
+
+
 @pytest.mark.parametrize(
     ("package", "label", "tax", "totals"),
     [
@@ -29,9 +37,11 @@ def bill(label, tax):
 def test_another_tax_is_reported_before_and_after_the_import(program, desk, package, label, tax, totals):
     address = f"{begun(program, **package)}/impor?ke={HPS}"
     preview = shown(program, address, bill(label, tax))
-    result = program.post(address, data=fields(preview) | {"ambil": "baru"}, follow_redirects=True).text
+    if totals:
+        assert program.post(address, data=fields(preview) | {"ambil": "baru"}).status_code == 422
+    result = program.post(address, data=answer(preview), follow_redirects=True).text
     assert "Tabel kini berisi 1 baris" in result
-    for text in (preview, result, parse_table(desk.packages()[0], HPS, bill(label, tax))[1]):
+    for text in (preview, result, parse_table(desk.packages()[0], HPS, bill(label, tax)).message):
         assert ("; periksa" in text) == bool(totals)
         assert all(f"dengan total {total}" in text for total in totals)
 
@@ -39,7 +49,7 @@ def test_another_tax_is_reported_before_and_after_the_import(program, desk, pack
 def test_the_next_import_clears_the_doubts(program):
     address = f"{begun(program)}/impor?ke={HPS}"
     for tax in (0, 100_000):
-        sent = fields(shown(program, address, bill("PPN", tax))) | {"ambil": "baru"}
+        sent = answer(shown(program, address, bill("PPN", tax)))
         assert ("; periksa" in program.post(address, data=sent, follow_redirects=True).text) == (tax == 0)
 
 

@@ -52,7 +52,8 @@ def test_the_form_keeps_the_pasted_deadline_and_its_hour(desk, program, end):
 @pytest.mark.parametrize(("has_headings", "has_numbers"), [(True, True), (False, True), (False, False)])
 def test_the_whole_schedule_leaves_nothing_to_choose(desk, place, has_headings, has_numbers):
     table = write_schedule(has_headings=has_headings, has_numbers=has_numbers)
-    values, message = parse_table(begin_unscheduled(desk), place, table)
+    package = begin_unscheduled(desk)
+    values, message = parse_table(package, place, table).replace(package, place)
     assert message.startswith("12 baris ditempel.")
     assert "Jam dalam kolom" not in message, (message, values[place][3])
     assert "Tidak Ada" not in str(values)
