@@ -41,7 +41,7 @@ def _doubt_quantity(
         return Slip(ODD_QUANTITY, (quantity.place,), message, is_certain=is_certain)
 
     factors = list_factors(str(quantity.value))
-    is_multiplied = _PRICE in row and _AMOUNT not in row
+    is_multiplied = row.get(_PRICE) is not None and row.get(_AMOUNT) is None
     if is_multiplied and not factors:
         remedy = "Tulis angkanya lalu satuannya, mis. 2,5 m3."
         return doubt(f", yang bukan satu bilangan, sehingga harganya tidak terhitung. {remedy}", is_certain=True)

@@ -57,5 +57,7 @@ def test_a_plain_date_decides_and_one_in_another_cell_clears_from_then_on():
 
 
 def test_a_name_with_lost_letters_and_no_number_counts_as_unread():
-    blacklist, account = read_blacklist(open_source(f"{HEAD}\nCV K\ufffdn\ufffdng\ufffd;;16/02/2026;15/02/2027;Aktif\n"))
+    blacklist, account = read_blacklist(
+        open_source(f"{HEAD}\nCV K\ufffdn\ufffdng\ufffd;;16/02/2026;15/02/2027;Aktif\n")
+    )
     assert (blacklist.unread, account.taken, len(blacklist.entries)) == (1, 0, 1)
