@@ -256,6 +256,6 @@ def _require_table(package: Package, place: str) -> None:
 def _parse_pasted(package: Package, place: str, text: str, replies: Mapping[str, str]) -> Pasted:
     _require_table(package, place)
     try:
-        return parse_table(package, place, text, replies)
+        return parse_table(package, place, text.lstrip("\r\n"), replies)
     except InputError as error:
         raise InputError(evolve(one, path=place) for one in error.problems) from error

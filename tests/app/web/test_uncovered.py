@@ -29,6 +29,7 @@ FOREIGN_TABLES = {
     "bill's heading": (HPS, BILL.format(" (USD)"), "USD"),
     "bill's sign": (HPS, BILL.format(" (€)"), "€"),
     "bill's title": (HPS, "RAB (dalam USD);;;;;\n" + BILL.format(""), "USD"),
+    "bill's rate": (HPS, "RAB, kurs USD 16.000;;;;;\n" + BILL.format(""), "USD"),
     "bill's column": (HPS, "Uraian;Volume;Satuan;Mata Uang;Harga Satuan\nLisensi;2;unit;SGD;1250\n", "SGD"),
     "bidders' heading": (BIDDERS, "Nama;Harga penawaran (USD)\nCV Aruna;30000\n", "USD"),
     "bidders' column": (BIDDERS, "Nama;Mata Uang;Harga penawaran\nCV Aruna;EUR;30000\n", "EUR"),
@@ -37,7 +38,7 @@ FOREIGN_TABLES = {
 }
 RUPIAH_BILLS = {
     "heading": BILL.format(" (Rp)"),
-    "title with a rate": "RAB, kurs USD 16.000;;;;;\n" + BILL.format(""),
+    "heading under a rate": "RAB, kurs USD 16.000;;;;;\n" + BILL.format(" (Rp)"),
     "column": "Uraian;Volume;Satuan;Mata Uang;Harga Satuan\nLisensi perangkat lunak;2;unit;IDR;1250\n",
 }
 # Its address, and its rows. The last cell is an amount.
@@ -116,7 +117,7 @@ def test_a_foreign_amount_is_refused_with_its_currency(program, name):
     address, table, currency = FOREIGN_TABLES[name]
     begun(program)
     preview = Preview(program, table, address)
-    assert f"berisi jumlah dalam {currency}, padahal hanya rupiah yang dicakup" in preview.text
+    assert f"dalam {currency}, padahal hanya rupiah yang dicakup" in preview.text
     assert "Rp1.250" not in preview.text
     assert "Rp30.000" not in preview.text
 
@@ -153,7 +154,7 @@ def test_a_heading_that_says_rupiah_counts_before_the_format(program):
         ("*) Harga dalam USD", True),
         ("Mata uang;:;EUR", True),
         ("Harga dalam rupiah", False),
-        ("Kurs USD 16.000", False),
+        ("Kurs USD 16.000", True),
     ],
 )
 def test_a_footnote_about_a_foreign_currency_refuses_the_amounts(program, name, note, is_foreign):
@@ -197,4 +198,4 @@ def test_a_batch_refuses_only_the_row_in_a_foreign_currency(run_batch):
 @pytest.mark.parametrize("heading", ["Pagu US$", "pagu_usd"])
 def test_a_foreign_column_that_is_not_read_is_named(program, heading):
     preview = Preview(program, f"Nama Paket;Pagu;{heading};Jenis Pengadaan\nLisensi;480000000;30000;Barang\n")
-    assert f"Kolom {heading} menyebut mata uang asing" in preview.text
+    assert f"padahal hanya rupiah yang dicakup; lihat “{heading}”" in preview.text

@@ -33,7 +33,7 @@ def paste_in_form(client):
     form = open_form(client, "hps")
     refused = form.send("simpan", {"tempel:isian.hps.rincian": MISSED})
     yield refused.text
-    refused.send("simpan", {refused.tree.xpath("//input[@value='terbaca']/@name")[0]: "terbaca"})
+    refused.send("simpan", {refused.page.xpath("//input[@value='terbaca']/@name")[0]: "terbaca"})
 
 
 def paste_in_paper(client):

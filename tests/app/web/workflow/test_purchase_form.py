@@ -214,9 +214,10 @@ def test_a_handover_before_the_order_is_refused_and_asks_nothing_else(client, de
     assert (screen.send("terbit").answer.status_code, desk.packages()) == (422, ())
 
 
-def test_a_negative_total_is_said_once_at_its_item(client):
-    screen = fill(client, "21/12/2026", row("Kertas", "-3 rim", "5.550"))
-    assert "kurang dari nol; periksa volumenya" in screen.text
+@pytest.mark.parametrize(("volume", "price"), [("-3 rim", "5.550"), ("3 rim", "-5.550")])
+def test_a_negative_total_is_said_once_at_its_item(client, volume, price):
+    screen = fill(client, "21/12/2026", row("Kertas", volume, price))
+    assert screen.tree.get_element_by_id("hasil").text_content().count("kurang dari nol") == 1
     assert "di luar batas" not in screen.text
 
 
