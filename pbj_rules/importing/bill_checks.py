@@ -228,7 +228,8 @@ def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mappin
     forgotten = [line for line in needed if places.get(Role.PRICE) not in line.record.values]
     priced = [line for line in needed if line.amount]
     if forgotten:
-        yield f"Harga satuan baris {_name(forgotten)} kosong, jadi baris itu tidak diambil; periksa apakah terlupa."
+        state = "kosong atau tidak terbaca" if any(line.record.problems for line in forgotten) else "kosong"
+        yield f"Harga satuan baris {_name(forgotten)} {state}, jadi baris itu tidak diambil; periksa apakah terlupa."
     if priced:
         worth = rupiah(sum(line.amount for line in priced))
         yield (

@@ -370,7 +370,8 @@ def _list_notes(reading: _Reading, bill: Bill, *, takes_discount: bool) -> Itera
     yield from bill_checks.check_columns(columns, sums)
     yield from bill_checks.check_rows(sums, places, taxed=columns.is_taxed, agrees=sums.agrees or totals.agree)
     yield from bill_checks.check_closing(sums, rows.stated)
-    yield from bill_checks.check_left_out(charges.left_out, list_hidden(table), places)
+    proved = [line for line in charges.left_out if charges.doubts[line.record.line].is_proved]
+    yield from bill_checks.check_left_out(proved, list_hidden(table), places)
     yield from bill_checks.check_total(table, sums, totals.stated, totals.net)
     if takes_discount:
         yield from bill_checks.check_overhead(sums)

@@ -113,7 +113,8 @@ def find_uncharged(
     if gap_without == 0:
         return dict.fromkeys(suspects, _PROVED)
     if gap_without <= gap_with:
-        return dict.fromkeys(suspects, Doubt(_UNCHARGED))
+        unread = {line.record.line for line in unpriced if line.record.problems} - hidden  # these are refused
+        return dict.fromkeys(suspects - unread, Doubt(_UNCHARGED))
     if gap_with == 0:  # the total counts the rows that have a volume and a price; the others add nothing
         return dict.fromkeys(_list_worthless(unpriced), _PROVED)
     return {}

@@ -54,6 +54,15 @@ def test_a_missed_total_is_stored_only_after_an_answer(desk, program, route):
 
 
 @pytest.mark.usefixtures("package")
+def test_an_unreadable_price_is_not_called_empty(program):
+    preview = Preview(program, MISSED + "Lem\t2\tbotol\t1x00\t\n", HPS)
+    report = " ".join(preview.tree.xpath("//dl[@class='yang-datang']")[0].text_content().split())
+    assert len(re.findall(r"[Bb]aris 6", report)) == 1
+    assert "1x00" in report
+    assert "kosong" not in report
+
+
+@pytest.mark.usefixtures("package")
 def test_one_bad_row_gives_one_message_before_what_went_well(program):
     preview = Preview(program, ITEMS.replace("|", "\t") + "Lem\t2\tbotol\t1x00\t#REF!\n", HPS)
     report = " ".join(preview.tree.xpath("//dl[@class='yang-datang']")[0].text_content().split())
