@@ -15,8 +15,8 @@ from pbj_rules.values.number_words import is_fraction_word, is_number_word, pars
 from pbj_rules.values.numbers import find_decimal_sign, format_number, is_ambiguous, parse_figures
 
 __all__ = [
-    "Factor", "describe_ambiguity", "find_figures", "list_factors", "normalize_quantity", "quantity_amount",
-    "quantity_unit",
+    "Factor", "counts_each", "describe_ambiguity", "find_figures", "list_factors", "normalize_quantity",
+    "quantity_amount", "quantity_unit",
 ]  # fmt: skip
 
 # Not the digit of `m3`; but a unit may follow without a space.
@@ -37,6 +37,7 @@ _UNIT_START: Final = re.compile(
 )
 # After a word, a number is a size if its own unit touches it: `sak 50kg`.
 _SIZE: Final = re.compile(rf"(?<=[a-zA-Z])\W+(?>{_NUMBER})[a-zA-Z][a-zA-Z0-9]*")
+_EACH: Final = re.compile(r"^masing-masing ", re.IGNORECASE)  # it says what is counted, and leaves the number alone
 _NAME: Final = re.compile(r"[a-z][a-z0-9]*", re.IGNORECASE)  # `A4` too
 
 
@@ -50,6 +51,11 @@ class Factor(NamedTuple):
 def find_figures(text: str) -> list[str]:
     """Return the numbers in a text, as written."""
     return [" ".join(figures.lower().split()) for figures in re.findall(_NUMBER, text)]
+
+
+def counts_each(text: str) -> bool:
+    """Return whether a quantity is that of each of several things, whose sum it does not give."""
+    return _EACH.match(text.strip()) is not None
 
 
 @lru_cache(1024)
@@ -69,7 +75,7 @@ def quantity_amount(text: str) -> Decimal | None:
 def list_factors(text: str) -> tuple[Factor, ...]:
     """Return the factors of a quantity such as `12 orang x 10 bulan`; none if it cannot be read whole."""
     visible = text if text.isascii() else "".join(sign for sign in text if unicodedata.category(sign) != "Cf")
-    written = " ".join(visible.split()).removeprefix("'")
+    written = _EACH.sub("", " ".join(visible.split()).removeprefix("'"))
     is_negative = re.match(_MINUS, written) is not None
     written = re.sub(rf"^(?:{_DASH}|\+)|(?<=[0-9])\.$", "", written)
     parts = re.split(_TIMES, written)

@@ -10,7 +10,7 @@ from pbj_rules.documents.fields.guard_terms import QuantityLimits, is_named
 from pbj_rules.documents.guards.declared_values import DeclaredList, DeclaredValue, Slip
 from pbj_rules.engine.result import ODD_QUANTITY
 from pbj_rules.values.formatting import kapital_awal
-from pbj_rules.values.quantities import list_factors, quantity_unit
+from pbj_rules.values.quantities import counts_each, find_figures, list_factors, quantity_unit
 from pbj_rules.values.text import fold_text
 
 __all__ = ["doubt_quantities"]
@@ -28,9 +28,29 @@ def doubt_quantities(
 ) -> Iterator[Slip]:
     """Yield at most one doubt for each quantity. ``read``: gives a table as its paper prints it."""
     rows = {f"{listed.place}[{number}]": row for listed in lists for number, row in enumerate(listed.rows, 1)}
+    by_row: dict[str, list[DeclaredValue]] = {}
     for quantity in quantities:
-        if slip := _doubt_quantity(quantity, rows.get(quantity.record, {}), limits, read):
+        slip = _doubt_quantity(quantity, rows.get(quantity.record, {}), limits, read)
+        if slip is not None:
             yield slip
+        elif quantity.record in rows:
+            by_row.setdefault(quantity.record, []).append(quantity)
+    yield from filter(None, map(_doubt_comparison, by_row.values()))
+
+
+def _doubt_comparison(quantities: Sequence[DeclaredValue]) -> Slip | None:
+    """The checks compare a row's quantities, such as what was ordered and received, only if they can read them."""
+    first, *others = quantities
+    figures = find_figures(str(first.value))
+    differing = [other for other in others if find_figures(str(other.value)) != figures]
+    if not (figures and differing) or list_factors(str(first.value)):
+        return None
+    other = differing[0]
+    message = (
+        f"{kapital_awal(first.title)} tertulis “{first.value}”, yang bukan satu bilangan, sehingga tidak dapat "
+        f"dibandingkan dengan {other.title} “{other.value}”. Tulis angkanya lalu satuannya, mis. 2,5 m3."
+    )
+    return Slip(ODD_QUANTITY, (first.place, other.place), message)
 
 
 def _doubt_quantity(
@@ -45,6 +65,8 @@ def _doubt_quantity(
     if is_multiplied and not factors:
         remedy = "Tulis angkanya lalu satuannya, mis. 2,5 m3."
         return doubt(f", yang bukan satu bilangan, sehingga harganya tidak terhitung. {remedy}", is_certain=True)
+    if is_multiplied and counts_each(str(quantity.value)):
+        return doubt(", dan harga satuannya hanya dikalikan dengan angka itu. Apakah itu banyak seluruhnya?")
     for number, unit in factors:
         if number < 0:
             return doubt(", yaitu kurang dari nol. Tulis banyaknya yang sebenarnya.", is_certain=True)

@@ -2,7 +2,8 @@
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
+from tests.app.web.forms import load_sample
 from tests.documents.guards.cases import issue_doubted, issue_paper, list_findings, list_stops
 from tests.office.hosting.cases import read_text
 
@@ -64,3 +65,20 @@ def test_what_arrives_is_counted_in_the_orders_unit(ordered, arrived, doubted):
 def test_an_account_code_without_a_figure_is_doubted():
     found = list_findings(buy("2 m3", {"paket.kode_rekening": "abc"}))
     assert ("nomor-identitas-tidak-utuh", "periksa", "paket.kode_rekening") in found
+
+
+@pytest.mark.parametrize(
+    ("ordered", "received", "check"),
+    [
+        ("masing-masing 5 eksemplar", "masing-masing 3 eksemplar", "volume-kurang-tetapi-sesuai"),
+        ("sebanyak 5 eksemplar", "sebanyak 3 eksemplar", "volume-tidak-wajar"),
+        ("sebanyak 5 eksemplar", "sebanyak 5 eksemplar", None),
+    ],
+)
+def test_quantities_that_cannot_be_compared_do_not_pass_as_equal(ordered, received, check):
+    row = "isian.ba-pemeriksaan-hasil.hasil_periksa[1]"
+    case = load_sample("proses-utama/seleksi-yang-diketik")
+    findings = Office.open().check(
+        with_values(case, {f"{row}.volume_kontrak": ordered, f"{row}.volume_diterima": received})
+    )
+    assert [finding.id for finding in findings if finding.id.startswith("volume-")] == ([check] if check else [])
