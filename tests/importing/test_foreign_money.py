@@ -3,7 +3,7 @@
 import pytest
 
 from tests.importing.bills import HPS, INPUTS, add_up, propose
-from tests.importing.test_closing_rows import paste
+from tests.importing.pastes import paste
 
 HEAD = "Uraian|Volume|Satuan|Harga Satuan"
 ROWS = "\nSensor|4|unit|600\nPompa|2|unit|1100"

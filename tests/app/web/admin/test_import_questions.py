@@ -7,7 +7,7 @@ import pytest
 from tests.app.web.admin.previews import HPS, Preview
 from tests.app.web.editor.forms import Clerk
 from tests.app.web.forms import load_sample, open_form
-from tests.importing.test_closing_rows import ITEMS
+from tests.importing.pastes import ITEMS
 
 MISSED = (ITEMS + "Jumlah||||3500000\n").replace("|", "\t")
 BOTH = "Rp3.500.000,00, tetapi butirnya memberi Rp3.360.000,00"
