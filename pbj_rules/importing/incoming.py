@@ -30,6 +30,7 @@ from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.importing.ticks import MAX_ROWS, DataRow, apply_ticks, guess_rows
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.parts import OfficeParts
+from pbj_rules.runtime.collector import pause_collector
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.budget_years import list_budget_years
@@ -128,6 +129,7 @@ def load_source(content: bytes | str, separator: str = "") -> Source:
 
 
 @use_own_arithmetic
+@pause_collector()
 def read_rows(
     target: Target,
     tables: Sequence[Table],

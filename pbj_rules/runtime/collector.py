@@ -1,4 +1,4 @@
-"""Pauses Python's collection of cycles while rules and templates load.
+"""Pauses Python's collection of cycles while rules, templates and tables load.
 
 Nearly all that loading makes stays in use, so looking for garbage among it only costs: a tenth of a first call.
 """

@@ -38,6 +38,7 @@ _UNIT_START: Final = re.compile(
 # After a word, a number is a size if its own unit touches it: `sak 50kg`.
 _SIZE: Final = re.compile(rf"(?<=[a-zA-Z])\W+(?>{_NUMBER})[a-zA-Z][a-zA-Z0-9]*")
 _EACH: Final = re.compile(r"^masing-masing ", re.IGNORECASE)  # it says what is counted, and leaves the number alone
+_NARROW: Final = {code + 0xFEE0: code for code in range(ord("!"), ord("~") + 1)}  # NFKC would also undo `½` and `m²`
 _NAME: Final = re.compile(r"[a-z][a-z0-9]*", re.IGNORECASE)  # `A4` too
 
 
@@ -75,7 +76,7 @@ def quantity_amount(text: str) -> Decimal | None:
 def list_factors(text: str) -> tuple[Factor, ...]:
     """Return the factors of a quantity such as `12 orang x 10 bulan`; none if it cannot be read whole."""
     visible = text if text.isascii() else "".join(sign for sign in text if unicodedata.category(sign) != "Cf")
-    written = _EACH.sub("", " ".join(visible.split()).removeprefix("'"))
+    written = _EACH.sub("", " ".join(visible.translate(_NARROW).split()).removeprefix("'"))
     is_negative = re.match(_MINUS, written) is not None
     written = re.sub(rf"^(?:{_DASH}|\+)|(?<=[0-9])\.$", "", written)
     parts = re.split(_TIMES, written)
@@ -158,4 +159,4 @@ def normalize_quantity(text: str, convention: Convention) -> str:
             return found[0]
         return format_number(parse_figures(figures, convention.decimal, convention.conflict))
 
-    return re.sub(_NUMBER, rewrite, text)
+    return re.sub(_NUMBER, rewrite, text.translate(_NARROW))

@@ -111,6 +111,11 @@ def test_a_formulas_error_in_an_old_workbook_refuses_its_row():
     assert "kosong atau 0" not in account
 
 
+def test_wide_figures_in_a_volume_are_read():
+    rows, _ = propose("Uraian;Volume;Satuan;Harga Satuan\nPasir;\uff11\uff12\uff0e\uff15;m3;250000\n")
+    assert (rows[0]["volume"], add_up(rows)) == ("12,5 m3", 3_125_000)
+
+
 def test_a_fraction_in_a_volume_is_paid():
     rows, account = propose("Uraian;Volume;Satuan;Harga Satuan\nPasir;2½;m3;250000\nSemen;10;sak;60000\n")
     assert (add_up(rows), "periksa" in account) == (1_225_000, False)
