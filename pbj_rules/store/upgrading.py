@@ -80,13 +80,13 @@ def _version(connection: Connection) -> int:
         if version > VERSION:
             raise newer_store(connection.engine.url)
         return version
-    tables = inspect(connection).get_table_names()
-    if LAYOUT.name in tables:  # another process has made them since that look
-        return _version(connection)
     application = register = 0
     if connection.dialect.name == "sqlite":
         application = connection.exec_driver_sql("PRAGMA application_id").scalar_one()
         register = connection.exec_driver_sql("PRAGMA user_version").scalar_one()
+    tables = inspect(connection).get_table_names()  # last, so that it is no older than the marks
+    if LAYOUT.name in tables:  # another process has made them since that look
+        return _version(connection)
     if application != (APPLICATION if tables else 0):
         raise not_a_store(connection.engine.url)
     return register if tables else 0
