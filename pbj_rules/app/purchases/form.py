@@ -104,7 +104,7 @@ def read_items(form: Form, office: OfficeParts) -> Items:
     about, fields = load_definition()["butir"], office.templates.fields
     place = f"isian.{about['naskah']}.{about['tabel']}"
     entries = list_entries(fields, place)
-    columns = tuple(one for one in entries if one.name in about["kolom"])
+    columns = tuple(entry for entry in entries if entry.name in about["kolom"])
     table, rows = None, []
     if form.get_text(PASTED):
         headings = Headings(office.folder, build_target(place, "", entries, fields.words))
